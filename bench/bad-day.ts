@@ -1,13 +1,13 @@
 // The bad day of the examples on Redis and PostgreSQL, and the same day with BullMQ and Bottleneck.
-import { openBackend } from '../examples/bad-day/backend.js'
-import { type Day, type DayOptions, OUTAGE_MS, playDay } from '../examples/bad-day/day.js'
-import { openFiles } from '../examples/bad-day/pipeline.js'
-import { connectionOf, importLibraries } from './support/bad-day/libraries.js'
-import { headerOf } from './support/header.js'
-import { installPeers, installServers } from './support/peers.js'
-import { formatTable } from './support/report.js'
-import { scaled } from './support/trial.js'
-import { postgres, redis } from './support/waking/stores.js'
+import { openBackend } from '../examples/bad-day/backend.ts'
+import { type Day, type DayOptions, OUTAGE_MS, playDay } from '../examples/bad-day/day.ts'
+import { openFiles } from '../examples/bad-day/pipeline.ts'
+import { connectionOf, importLibraries } from './support/bad-day/libraries.ts'
+import { headerOf } from './support/header.ts'
+import { installPeers, installServers } from './support/peers.ts'
+import { formatTable } from './support/report.ts'
+import { scaled } from './support/trial.ts'
+import { postgres, redis } from './support/waking/stores.ts'
 
 const DEADLINE_MS = 120_000 + OUTAGE_MS
 const GOAL = { paid: 1.05, smallMs: 2_000 }

@@ -7,8 +7,8 @@
  * speed, which needs a large machine. A factor above `USUAL_SLOW` helps on a busy one.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/support/releases/live/build-release.js'
-import { GOALS, type Lookup } from './support/fleet/goals.js'
+import { ROOT } from '../test/support/releases/live/build-release.ts'
+import { GOALS, type Lookup } from './support/fleet/goals.ts'
 import {
   COLUMNS,
   type Entrant,
@@ -25,16 +25,16 @@ import {
   USUAL_LOADS,
   USUAL_SLOW,
   usualFleets,
-} from './support/fleet/loads.js'
-import { rowsOf } from './support/fleet/rows.js'
-import { headerOf } from './support/header.js'
-import { installPeers, installServers } from './support/peers.js'
-import { STORES, type Store } from './support/recommended/stores.js'
-import { buildInTemp, LAST_RELEASE } from './support/release/last.js'
-import { formatNumber, formatTable } from './support/report.js'
-import { record } from './support/results.js'
-import type { Amounts } from './support/scenario.js'
-import { chosenOf, isTrial, refuseUnknown } from './support/trial.js'
+} from './support/fleet/loads.ts'
+import { rowsOf } from './support/fleet/rows.ts'
+import { headerOf } from './support/header.ts'
+import { installPeers, installServers } from './support/peers.ts'
+import { STORES, type Store } from './support/recommended/stores.ts'
+import { buildInTemp, LAST_RELEASE } from './support/release/last.ts'
+import { formatNumber, formatTable } from './support/report.ts'
+import { record } from './support/results.ts'
+import type { Amounts } from './support/scenario.ts'
+import { chosenOf, isTrial, refuseUnknown } from './support/trial.ts'
 
 const { values: options, positionals: words } = parseArgs({
   options: { beside: { type: 'string' }, slow: { type: 'string' } },

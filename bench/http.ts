@@ -9,10 +9,10 @@ import { Queue } from 'millrace'
 import { serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
-import { PAYLOAD } from './support/messages.js'
-import { runBench } from './support/runner.js'
-import { type Contender, timed } from './support/scenario.js'
-import { chosen, scaled } from './support/trial.js'
+import { PAYLOAD } from './support/messages.ts'
+import { runBench } from './support/runner.ts'
+import { type Contender, timed } from './support/scenario.ts'
+import { chosen, scaled } from './support/trial.ts'
 
 const BATCH = 100
 

@@ -6,17 +6,17 @@
  * `--distance 1` measures only `runWorker` and its like, with Redis and PostgreSQL 1 ms away.
  */
 import { parseArgs } from 'node:util'
-import { headerOf } from './support/header.js'
-import { installPeers, installServers } from './support/peers.js'
-import { entrantsOn, withPrefetch } from './support/recommended/entrants.js'
-import { Fleet, type Load } from './support/recommended/fleet.js'
-import { atDistance, STORES, type StoreName } from './support/recommended/stores.js'
-import { formatTable } from './support/report.js'
-import { record } from './support/results.js'
-import { roundsUpTo } from './support/runner.js'
-import type { Sample } from './support/scenario.js'
-import { quantile } from './support/statistics.js'
-import { isTrial } from './support/trial.js'
+import { headerOf } from './support/header.ts'
+import { installPeers, installServers } from './support/peers.ts'
+import { entrantsOn, withPrefetch } from './support/recommended/entrants.ts'
+import { Fleet, type Load } from './support/recommended/fleet.ts'
+import { atDistance, STORES, type StoreName } from './support/recommended/stores.ts'
+import { formatTable } from './support/report.ts'
+import { record } from './support/results.ts'
+import { roundsUpTo } from './support/runner.ts'
+import type { Sample } from './support/scenario.ts'
+import { quantile } from './support/statistics.ts'
+import { isTrial } from './support/trial.ts'
 
 const ROUNDS = 7
 /** The length of a round, as a share of one in `recommended`. */

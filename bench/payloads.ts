@@ -8,14 +8,14 @@
  * would change. PostgreSQL spends much of an enqueue on compression, so one scenario has lz4.
  */
 import { parseArgs } from 'node:util'
-import { installPeers, installServers } from './support/peers.js'
-import { entrantsOn } from './support/recommended/entrants.js'
-import { contender, type Load } from './support/recommended/fleet.js'
-import { STORES, type Store, type StoreName } from './support/recommended/stores.js'
-import { buildInTemp } from './support/release/last.js'
-import { runBench } from './support/runner.js'
-import type { Scenario } from './support/scenario.js'
-import { chosen } from './support/trial.js'
+import { installPeers, installServers } from './support/peers.ts'
+import { entrantsOn } from './support/recommended/entrants.ts'
+import { contender, type Load } from './support/recommended/fleet.ts'
+import { STORES, type Store, type StoreName } from './support/recommended/stores.ts'
+import { buildInTemp } from './support/release/last.ts'
+import { runBench } from './support/runner.ts'
+import type { Scenario } from './support/scenario.ts'
+import { chosen } from './support/trial.ts'
 
 const LOAD: Load = { keys: 50, lanes: 10, ms: 0, workers: 1 }
 

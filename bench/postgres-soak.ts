@@ -4,12 +4,12 @@ import { parseArgs } from 'node:util'
 import { type Backend, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
-import { startPostgres } from '../test/support/servers/postgres/server.js'
-import { numbers } from './support/numbers.js'
-import { installServers } from './support/peers.js'
-import { runBench } from './support/runner.js'
-import type { Sample } from './support/scenario.js'
-import { scaled } from './support/trial.js'
+import { startPostgres } from '../test/support/servers/postgres/server.ts'
+import { numbers } from './support/numbers.ts'
+import { installServers } from './support/peers.ts'
+import { runBench } from './support/runner.ts'
+import type { Sample } from './support/scenario.ts'
+import { scaled } from './support/trial.ts'
 
 const { values } = parseArgs({
   options: { minutes: { type: 'string', default: '60' }, rate: { type: 'string', default: '40' } },

@@ -6,14 +6,14 @@
  * `--distance 1` delays each reply of a server by 1 ms.
  */
 import { parseArgs } from 'node:util'
-import { installPeers, installServers } from './support/peers.js'
-import { entrantsOn } from './support/recommended/entrants.js'
-import { contender, type Load } from './support/recommended/fleet.js'
-import { atDistance, STORES, type StoreName } from './support/recommended/stores.js'
-import { buildInTemp } from './support/release/last.js'
-import { runBench } from './support/runner.js'
-import type { Scenario } from './support/scenario.js'
-import { isTrial, ROUNDS } from './support/trial.js'
+import { installPeers, installServers } from './support/peers.ts'
+import { entrantsOn } from './support/recommended/entrants.ts'
+import { contender, type Load } from './support/recommended/fleet.ts'
+import { atDistance, STORES, type StoreName } from './support/recommended/stores.ts'
+import { buildInTemp } from './support/release/last.ts'
+import { runBench } from './support/runner.ts'
+import type { Scenario } from './support/scenario.ts'
+import { isTrial, ROUNDS } from './support/trial.ts'
 
 /** A trial takes only the first value of the list. */
 function listOption(...values: number[]): { type: 'string'; default: string } {

@@ -8,17 +8,17 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/support/releases/live/build-release.js'
-import { headerOf } from './support/header.js'
-import { installServers } from './support/peers.js'
-import { STORES, type Store } from './support/recommended/stores.js'
-import type { Verbs } from './support/release/feature-process.js'
-import { FEATURES, LANES } from './support/release/features.js'
-import { buildInTemp, LAST_RELEASE, RELEASE_BEFORE_LAST } from './support/release/last.js'
-import { Remote } from './support/remote.js'
-import { formatNumber, formatTable } from './support/report.js'
-import { pairedRatio, quantile } from './support/statistics.js'
-import { chosenOf, isTrial, refuseUnknown, scaled } from './support/trial.js'
+import { ROOT } from '../test/support/releases/live/build-release.ts'
+import { headerOf } from './support/header.ts'
+import { installServers } from './support/peers.ts'
+import { STORES, type Store } from './support/recommended/stores.ts'
+import type { Verbs } from './support/release/feature-process.ts'
+import { FEATURES, LANES } from './support/release/features.ts'
+import { buildInTemp, LAST_RELEASE, RELEASE_BEFORE_LAST } from './support/release/last.ts'
+import { Remote } from './support/remote.ts'
+import { formatNumber, formatTable } from './support/report.ts'
+import { pairedRatio, quantile } from './support/statistics.ts'
+import { chosenOf, isTrial, refuseUnknown, scaled } from './support/trial.ts'
 
 const STORE_NAMES = ['memory', 'sqlite', 'redis', 'postgres'] as const
 type StoreName = (typeof STORE_NAMES)[number]

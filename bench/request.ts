@@ -6,12 +6,12 @@
 import { type Backend, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
-import { PAYLOAD, type Payload } from './support/messages.js'
-import { installServers } from './support/peers.js'
-import { STORES } from './support/recommended/stores.js'
-import { runBench } from './support/runner.js'
-import type { Sample, Scenario } from './support/scenario.js'
-import { chosen, ROUNDS, scaled } from './support/trial.js'
+import { PAYLOAD, type Payload } from './support/messages.ts'
+import { installServers } from './support/peers.ts'
+import { STORES } from './support/recommended/stores.ts'
+import { runBench } from './support/runner.ts'
+import type { Sample, Scenario } from './support/scenario.ts'
+import { chosen, ROUNDS, scaled } from './support/trial.ts'
 
 const REQUESTS = scaled(200)
 

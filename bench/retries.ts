@@ -1,12 +1,12 @@
 // The retries of a queue that also holds a million other messages: their first page, and `runAll` against `requeueAll`, and their count.
 // Words choose scenarios: `Redis`, `PostgreSQL`, `count` or `backlog`.
 import { consume, type Delivery, Queue } from 'millrace'
-import { BACKENDS } from './support/backends.js'
-import { installServers } from './support/peers.js'
-import { runBench } from './support/runner.js'
-import { type Contender, type Sample, type Scenario, timed } from './support/scenario.js'
-import { chosen, scaled } from './support/trial.js'
-import { postgres, redis, type Started } from './support/waking/stores.js'
+import { BACKENDS } from './support/backends.ts'
+import { installServers } from './support/peers.ts'
+import { runBench } from './support/runner.ts'
+import { type Contender, type Sample, type Scenario, timed } from './support/scenario.ts'
+import { chosen, scaled } from './support/trial.ts'
+import { postgres, redis, type Started } from './support/waking/stores.ts'
 
 const STORES = { Redis: redis, PostgreSQL: postgres }
 const [REMINDERS, FAILED] = [scaled(1_000_000), scaled(10_000)]

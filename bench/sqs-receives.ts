@@ -4,14 +4,14 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { consume } from 'millrace'
 import { brokerSource, type SqsOptions, sqs } from 'millrace/broker'
-import { numbers } from '../test/support/broker/rigs/rig.js'
-import type { SqsQueue } from '../test/support/broker/rigs/sqs.js'
-import { runBench } from './support/runner.js'
-import type { Contender, Scenario } from './support/scenario.js'
-import { chosen, scaled } from './support/trial.js'
+import { numbers } from '../test/support/broker/rigs/rig.ts'
+import type { SqsQueue } from '../test/support/broker/rigs/sqs.ts'
+import { runBench } from './support/runner.ts'
+import type { Contender, Scenario } from './support/scenario.ts'
+import { chosen, scaled } from './support/trial.ts'
 
 execFileSync(process.execPath, ['scripts/setup.mjs', '--brokers'], { stdio: 'inherit' })
-const { openSqs, sqsRig } = await import('../test/support/broker/rigs/sqs.js')
+const { openSqs, sqsRig } = await import('../test/support/broker/rigs/sqs.ts')
 
 type Handler = (payload: number) => Promise<unknown>
 type Work = (queue: SqsQueue, count: number, handle: Handler) => Promise<void>

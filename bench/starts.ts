@@ -4,12 +4,12 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
-import { buildRelease, ROOT } from '../test/support/releases/live/build-release.js'
-import { LAST_RELEASE } from './support/release/last.js'
-import { runBench } from './support/runner.js'
-import type { Contender, Scenario } from './support/scenario.js'
-import type { Start } from './support/starts/child.js'
-import { chosen, scaled } from './support/trial.js'
+import { buildRelease, ROOT } from '../test/support/releases/live/build-release.ts'
+import { LAST_RELEASE } from './support/release/last.ts'
+import { runBench } from './support/runner.ts'
+import type { Contender, Scenario } from './support/scenario.ts'
+import type { Start } from './support/starts/child.ts'
+import { chosen, scaled } from './support/trial.ts'
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'millrace-starts-')))
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }))

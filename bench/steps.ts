@@ -4,16 +4,16 @@
  * Words choose the scenarios: `steps '100 kB'`. `--beside COMMIT` adds an earlier build, and `--beside last` the last release.
  */
 import { parseArgs } from 'node:util'
-import { ROOT } from '../test/support/releases/live/build-release.js'
-import { cpuUsOf } from '../test/support/servers/redis-info.js'
-import { installPeers, installServers } from './support/peers.js'
-import { Server } from './support/redis/server.js'
-import { buildInTemp, LAST_RELEASE } from './support/release/last.js'
-import { Remote } from './support/remote.js'
-import { runBench } from './support/runner.js'
-import type { Contender, Scenario } from './support/scenario.js'
-import type { Verbs } from './support/steps/contender-process.js'
-import { chosen, scaled } from './support/trial.js'
+import { ROOT } from '../test/support/releases/live/build-release.ts'
+import { cpuUsOf } from '../test/support/servers/redis-info.ts'
+import { installPeers, installServers } from './support/peers.ts'
+import { Server } from './support/redis/server.ts'
+import { buildInTemp, LAST_RELEASE } from './support/release/last.ts'
+import { Remote } from './support/remote.ts'
+import { runBench } from './support/runner.ts'
+import type { Contender, Scenario } from './support/scenario.ts'
+import type { Verbs } from './support/steps/contender-process.ts'
+import { chosen, scaled } from './support/trial.ts'
 
 const STEPS = 3
 const LANES = 16

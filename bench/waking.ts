@@ -1,13 +1,13 @@
 // How soon a message wakes an idle worker, and what the message costs when thirty workers are idle.
 // Words choose scenarios: `latency`, `fleet` or `beside` (the last release), and `redis`, `postgres`, `sqlite` or `etcd`.
-import { installPeers, installServers } from './support/peers.js'
-import { runBench } from './support/runner.js'
-import { POLL_MS } from './support/sqlite/store.js'
-import { chosen } from './support/trial.js'
-import { besideScenario } from './support/waking/beside.js'
-import { WAYS, type Way } from './support/waking/builds.js'
-import { fleetScenario, latencyScenario } from './support/waking/scenarios.js'
-import { etcd, postgres, redis, sqlite } from './support/waking/stores.js'
+import { installPeers, installServers } from './support/peers.ts'
+import { runBench } from './support/runner.ts'
+import { POLL_MS } from './support/sqlite/store.ts'
+import { chosen } from './support/trial.ts'
+import { besideScenario } from './support/waking/beside.ts'
+import { WAYS, type Way } from './support/waking/builds.ts'
+import { fleetScenario, latencyScenario } from './support/waking/scenarios.ts'
+import { etcd, postgres, redis, sqlite } from './support/waking/stores.ts'
 
 const withPeers = chosen([
   ...[redis, postgres, sqlite, etcd].map(latencyScenario),

@@ -4,13 +4,13 @@
  * A way is good if its lanes are busy. The rounds last one second and begin with the worker's first message, so a slow start counts.
  * Words choose scenarios: `'1 ms'`, `'2 ms'`, `'4 lanes'` or `'64 lanes'`.
  */
-import { installPeers, installServers } from './support/peers.js'
-import { waysOn } from './support/recommended/entrants.js'
-import { contender } from './support/recommended/fleet.js'
-import { atDistance, STORES } from './support/recommended/stores.js'
-import { runBench } from './support/runner.js'
-import type { Scenario } from './support/scenario.js'
-import { chosen } from './support/trial.js'
+import { installPeers, installServers } from './support/peers.ts'
+import { waysOn } from './support/recommended/entrants.ts'
+import { contender } from './support/recommended/fleet.ts'
+import { atDistance, STORES } from './support/recommended/stores.ts'
+import { runBench } from './support/runner.ts'
+import type { Scenario } from './support/scenario.ts'
+import { chosen } from './support/trial.ts'
 
 /** A second, as a share of a round of `recommended`. */
 const SHARE = 2 / 3

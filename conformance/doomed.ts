@@ -1,14 +1,14 @@
 /**
  * A consumer that dies: from some call on, none of its requests reaches the store.
  */
-import type { Delivery } from '../src/contract/api/delivery.js'
-import type { QueueOptions } from '../src/contract/api/queue.js'
-import type { QueueStats } from '../src/contract/driver/driver.js'
-import type { Queue } from '../src/queue.js'
-import type { Fault, FaultyBackend } from '../src/testing/faulty-backend.js'
-import type { Bench, WaitingBench } from './kit.js'
-import { nextNow } from './steps.js'
-import { until } from './wait.js'
+import type { Delivery } from '../src/contract/api/delivery.ts'
+import type { QueueOptions } from '../src/contract/api/queue.ts'
+import type { QueueStats } from '../src/contract/driver/driver.ts'
+import type { Queue } from '../src/queue.ts'
+import type { Fault, FaultyBackend } from '../src/testing/faulty-backend.ts'
+import type { Bench, WaitingBench } from './kit.ts'
+import { nextNow } from './steps.ts'
+import { until } from './wait.ts'
 
 /** A client of a queue that a test can kill. */
 export interface Doomed<T> {

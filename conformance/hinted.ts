@@ -2,7 +2,7 @@
  * A backend whose hints a test controls.
  */
 import { Observable, type Subscriber, throwError } from 'rxjs'
-import type { Backend, BackendOwner, Hint } from '../src/contract/driver/driver.js'
+import type { Backend, BackendOwner, Hint } from '../src/contract/driver/driver.ts'
 
 /** A backend whose hints a test can count, mute, add, end and refuse. */
 export interface Hinted {

@@ -1,8 +1,8 @@
 /**
  * A backend whose requests and answers take a random time, as over a network, so that a cancel can come in between.
  */
-import type { Backend, QueueDriver } from '../src/contract/driver/driver.js'
-import { tick } from './wait.js'
+import type { Backend, QueueDriver } from '../src/contract/driver/driver.ts'
+import { tick } from './wait.ts'
 
 /** A few ticks of the microtask queue, now and then one of the event loop. */
 export async function gap(random: () => number): Promise<void> {

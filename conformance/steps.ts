@@ -4,14 +4,14 @@
 
 import assert from 'node:assert/strict'
 
-import type { Delivery } from '../src/contract/api/delivery.js'
-import type { Entry, QueueOptions } from '../src/contract/api/queue.js'
-import type { QueueSource } from '../src/contract/api/source.js'
-import type { DriverFeatures, QueueStats } from '../src/contract/driver/driver.js'
-import type { SourceEvent } from '../src/contract/monitoring/events.js'
-import type { Queue } from '../src/queue.js'
-import type { Bench } from './kit.js'
-import { assertConserved, range, soon } from './wait.js'
+import type { Delivery } from '../src/contract/api/delivery.ts'
+import type { Entry, QueueOptions } from '../src/contract/api/queue.ts'
+import type { QueueSource } from '../src/contract/api/source.ts'
+import type { DriverFeatures, QueueStats } from '../src/contract/driver/driver.ts'
+import type { SourceEvent } from '../src/contract/monitoring/events.ts'
+import type { Queue } from '../src/queue.ts'
+import type { Bench } from './kit.ts'
+import { assertConserved, range, soon } from './wait.ts'
 
 /** A promise that a test fulfils. */
 export interface Gate<T = void> {

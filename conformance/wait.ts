@@ -2,14 +2,14 @@
  * Waits for events, and checks that many scenarios share.
  */
 import assert from 'node:assert/strict'
-import type { QueuedMessage } from '../src/contract/api/queue.js'
-import type { QueueStats } from '../src/contract/driver/driver.js'
-import type { Queue } from '../src/queue.js'
-import { conserved } from '../src/testing/conserved.js'
-import type { FaultyBackend, Verb } from '../src/testing/faulty-backend.js'
-import { soon, tick } from './time.js'
+import type { QueuedMessage } from '../src/contract/api/queue.ts'
+import type { QueueStats } from '../src/contract/driver/driver.ts'
+import type { Queue } from '../src/queue.ts'
+import { conserved } from '../src/testing/conserved.ts'
+import type { FaultyBackend, Verb } from '../src/testing/faulty-backend.ts'
+import { soon, tick } from './time.ts'
 
-export { soon, tick, until } from './time.js'
+export { soon, tick, until } from './time.ts'
 
 /**
  * Starts a consumer, and fulfils when the backend has answered its first claim. On an empty queue the consumer waits then.

@@ -3,12 +3,12 @@
  */
 import assert from 'node:assert/strict'
 import type { Subscription } from 'rxjs'
-import type { QueueSource } from '../src/contract/api/source.js'
-import { mergeMap } from '../src/operators/merge-map.js'
-import { pipe } from '../src/pipe.js'
-import type { Queue } from '../src/queue.js'
-import { run } from '../src/sinks/run.js'
-import { rejectsAsCancelled } from './wait.js'
+import type { QueueSource } from '../src/contract/api/source.ts'
+import { mergeMap } from '../src/operators/merge-map.ts'
+import { pipe } from '../src/pipe.ts'
+import type { Queue } from '../src/queue.ts'
+import { run } from '../src/sinks/run.ts'
+import { rejectsAsCancelled } from './wait.ts'
 
 /** A running consumer. */
 export interface Consuming {

@@ -1,9 +1,9 @@
 /** A step of the build, for bundlers. Puts the files that are read at run time into `dist/texts`, which both builds share. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { pageFiles } from '../src/http/dashboard/page-files.js'
-import { VERSION } from '../src/http/dashboard/version.js'
-import * as queue from '../src/sources/redis/source.js'
-import * as upgrade from '../src/upgrade/redis/source.js'
+import { pageFiles } from '../src/http/dashboard/page-files.ts'
+import { VERSION } from '../src/http/dashboard/version.ts'
+import * as queue from '../src/sources/redis/source.ts'
+import * as upgrade from '../src/upgrade/redis/source.ts'
 
 const DIST = new URL('../dist/', import.meta.url)
 mkdirSync(new URL('texts', DIST), { recursive: true })

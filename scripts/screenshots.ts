@@ -21,9 +21,9 @@ import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { chromium, type Page } from 'playwright-core'
-import { playBadDays } from '../demo/operate/bad-days.js'
-import { Shop } from '../demo/operate/shop.js'
-import { startRedis } from '../test/support/servers/redis-server.js'
+import { playBadDays } from '../demo/operate/bad-days.ts'
+import { Shop } from '../demo/operate/shop.ts'
+import { startRedis } from '../test/support/servers/redis-server.ts'
 
 const FOLDER = fileURLToPath(new URL('../screenshots/', import.meta.url))
 const README_PICTURE = fileURLToPath(new URL('../docs/images/dashboard.png', import.meta.url))

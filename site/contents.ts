@@ -1,6 +1,6 @@
 /** The sidebar and `llms.txt`. Both follow the headings and the links of docs/README.md, so a page is listed in one place. */
 import { posix } from 'node:path'
-import { blocks, type Page, titleOf } from './page.js'
+import { blocks, type Page, titleOf } from './page.ts'
 
 export interface Group {
   readonly title: string

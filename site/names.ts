@@ -1,7 +1,7 @@
 /**
  * Decides where a name in backticks leads. A name with several meanings gets no link, because a wrong link is worse than none.
  */
-import type { Name, ReferencePage } from './page.js'
+import type { Name, ReferencePage } from './page.ts'
 
 /** The addresses of all meanings of each way to write a name. */
 export type Meanings = Record<string, string[]>

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { blocks, fence, type Page, ROOT } from './page.js'
+import { blocks, fence, type Page, ROOT } from './page.ts'
 
 /** A block of code, which stays as it is, a link, or the path of a source file in backticks. */
 const POINTER = /^```.*?^```$|\]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)|(?<!\[)`(src\/[\w./-]+\.[a-z]+)`/gms

@@ -1,15 +1,15 @@
 /**
  * Connects `queue.diagnose()` to `diagnosis/`. It stands beside `queue.ts`, because `queue/` must not import the diagnosis.
  */
-import type { Finding } from './contract/monitoring/finding.js'
-import { cancelled, onAbort } from './engine/async/signals.js'
-import type { OpenQueue } from './engine/store/open-queue.js'
+import type { Finding } from './contract/monitoring/finding.ts'
+import { cancelled, onAbort } from './engine/async/signals.ts'
+import type { OpenQueue } from './engine/store/open-queue.ts'
 
-let loading: Promise<typeof import('./diagnosis/sampling.js')> | undefined
+let loading: Promise<typeof import('./diagnosis/sampling.ts')> | undefined
 
 /** Loads the diagnosis at its first use, because most workers never need it. */
 export function loadDiagnosis(): NonNullable<typeof loading> {
-  loading ??= import('./diagnosis/sampling.js')
+  loading ??= import('./diagnosis/sampling.ts')
   return loading
 }
 

@@ -11,20 +11,20 @@ import type {
   Input,
   QueueOptions,
   SourceOptions,
-} from './contract/api/queue.js'
-import type { QueueSource } from './contract/api/source.js'
-import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors/errors.js'
-import { NOTHING_RELEASED, type Released } from './contract/monitoring/events.js'
-import { topicQueue } from './contract/reserved/names.js'
-import { checkOptions } from './contract/validation/check-options.js'
-import * as rules from './contract/validation/known-options.js'
-import { refuseOptions } from './contract/validation/refuse-options.js'
-import { addUp } from './engine/observe/reporter.js'
-import { stopTogether } from './engine/store/closing.js'
-import { OpenQueue, openQueueOf } from './engine/store/open-queue.js'
-import { WeakList } from './engine/store/weak-list.js'
-import { enqueue } from './queue/enqueue.js'
-import { Queue } from './queue.js'
+} from './contract/api/queue.ts'
+import type { QueueSource } from './contract/api/source.ts'
+import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors/errors.ts'
+import { NOTHING_RELEASED, type Released } from './contract/monitoring/events.ts'
+import { topicQueue } from './contract/reserved/names.ts'
+import { checkOptions } from './contract/validation/check-options.ts'
+import * as rules from './contract/validation/known-options.ts'
+import { refuseOptions } from './contract/validation/refuse-options.ts'
+import { addUp } from './engine/observe/reporter.ts'
+import { stopTogether } from './engine/store/closing.ts'
+import { OpenQueue, openQueueOf } from './engine/store/open-queue.ts'
+import { WeakList } from './engine/store/weak-list.ts'
+import { enqueue } from './queue/enqueue.ts'
+import { Queue } from './queue.ts'
 
 export type { GroupOptions }
 

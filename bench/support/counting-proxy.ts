@@ -1,7 +1,7 @@
 /** A proxy in front of a server, which counts requests, bytes and connections. */
-import type { Tap } from '../../test/support/servers/proxied-connection.js'
-import { RespFramer } from '../../test/support/servers/resp.js'
-import { startTcpProxy, type TcpProxy } from '../../test/support/servers/tcp-proxy.js'
+import type { Tap } from '../../test/support/servers/proxied-connection.ts'
+import { RespFramer } from '../../test/support/servers/resp.ts'
+import { startTcpProxy, type TcpProxy } from '../../test/support/servers/tcp-proxy.ts'
 
 /** Makes the observer of one connection, which calls `onRequest` for each request that it recognises. */
 type Parser = (onRequest: () => void) => Partial<Record<keyof Tap, (chunk: Buffer) => unknown>>

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { cpus, release, type } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Bench } from './scenario.js'
+import type { Bench } from './scenario.ts'
 
 export function headerOf({ title, payload, durability, packages, notes = [] }: Bench, now = new Date()): string {
   const lines = [

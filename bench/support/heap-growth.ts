@@ -1,4 +1,4 @@
-import { type Sample, timed } from './scenario.js'
+import { type Sample, timed } from './scenario.ts'
 
 /** The share of the work before the first look at the heap. It fills outcomes and pools, which stay on purpose. */
 const WARM_UP_SHARE = 0.1

@@ -1,6 +1,6 @@
 /** Millrace as a user would write it, on any backend. */
 import { mergeMap, pipe, type Queue, run } from 'millrace'
-import type { Handler, Payload } from './messages.js'
+import type { Handler, Payload } from './messages.ts'
 
 /** Puts a queue behind the interface that all contenders share. */
 export function storeOf(queue: Queue<Payload>) {

@@ -1,6 +1,6 @@
 /** Turns the samples of a scenario into a table that reads well in a terminal and in Markdown. */
-import type { Sample, Samples, Scenario } from './scenario.js'
-import { pairedRatio, quantile, type Spread, spreadOf } from './statistics.js'
+import type { Sample, Samples, Scenario } from './scenario.ts'
+import { pairedRatio, quantile, type Spread, spreadOf } from './statistics.ts'
 
 /** One quantity of a scenario: its value in a sample, or undefined for samples of another kind. */
 interface Measure {

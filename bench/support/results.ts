@@ -1,7 +1,7 @@
 /** Hands the results of a bench to `figures.ts`, in the file that `BENCH_RESULTS` names. Each line is one `Result`. */
 import { appendFileSync } from 'node:fs'
-import { quantitiesOf } from './report.js'
-import type { Samples } from './scenario.js'
+import { quantitiesOf } from './report.ts'
+import type { Samples } from './scenario.ts'
 
 export interface Result {
   readonly scenario: string

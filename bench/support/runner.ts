@@ -31,11 +31,11 @@
  * other quantities. A contender may leave out a quantity of the baseline. A ratio is the median of the ratios within each
  * round, against the scenario's `baseline`.
  */
-import { headerOf } from './header.js'
-import { formatScenario } from './report.js'
-import { record } from './results.js'
-import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.js'
-import { isTrial } from './trial.js'
+import { headerOf } from './header.ts'
+import { formatScenario } from './report.ts'
+import { record } from './results.ts'
+import type { Bench, Contender, Sample, Samples, Scenario } from './scenario.ts'
+import { isTrial } from './trial.ts'
 
 const DEFAULT_ROUNDS = 7
 /** `BENCH_ROUNDS=3 npm run bench -- stages` ends sooner, and its medians vary more. */

@@ -1,5 +1,5 @@
 /** Options of all benches: fewer messages for a trial, and the choice of scenarios. */
-import type { Sample, Scenario } from './scenario.js'
+import type { Sample, Scenario } from './scenario.ts'
 
 /** `BENCH_SHARE=0.01 npm run bench -- stages` is a trial: a hundredth of the messages, in one round without a warm-up. */
 const SHARE = Number(process.env['BENCH_SHARE'] ?? 1)

@@ -1,9 +1,9 @@
 /** The second process of `watch.ts`. Its handlers report the time as their progress, once a second, and return the time of their end. */
 import { setTimeout } from 'node:timers/promises'
 import { consume, type Delivery, Queue } from 'millrace'
-import { BACKENDS, type StoreName } from './backends.js'
-import { now } from './redis/store.js'
-import { serve } from './remote.js'
+import { BACKENDS, type StoreName } from './backends.ts'
+import { now } from './redis/store.ts'
+import { serve } from './remote.ts'
 
 async function work(store: StoreName, url: string, name: string, concurrency: number, steps: number): Promise<void> {
   async function report({ progress }: Delivery<number>): Promise<number> {

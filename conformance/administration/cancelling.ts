@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { type Bench, type Concern, having, havingVerb, scenario } from '../kit.js'
-import { aborted, assertDepths, nextNow } from '../steps.js'
+import { type Bench, type Concern, having, havingVerb, scenario } from '../kit.ts'
+import { aborted, assertDepths, nextNow } from '../steps.ts'
 
 const HOUR_MS = 3_600_000
 const WAITING = { expect: { state: 'delayed' } } as const

@@ -4,14 +4,14 @@
  */
 
 import assert from 'node:assert/strict'
-import type { QueueOptions, SettingChanges } from '../../src/contract/api/queue.js'
-import type { DriverFeatures } from '../../src/contract/driver/driver.js'
-import { LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
-import type { SETTINGS, SettingName } from '../../src/contract/settings/settings.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
-import { drainPayloads, makeDeadLetters, nextNow } from '../steps.js'
-import { all, range } from '../wait.js'
+import type { QueueOptions, SettingChanges } from '../../src/contract/api/queue.ts'
+import type { DriverFeatures } from '../../src/contract/driver/driver.ts'
+import { LimitError, QueueFullError } from '../../src/contract/errors/errors.ts'
+import type { SETTINGS, SettingName } from '../../src/contract/settings/settings.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.ts'
+import { drainPayloads, makeDeadLetters, nextNow } from '../steps.ts'
+import { all, range } from '../wait.ts'
 
 const HOUR_MS = 3_600_000
 /** A probe tries so many messages. So this count shows that no limit holds. */

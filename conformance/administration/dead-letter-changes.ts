@@ -3,14 +3,14 @@
  */
 
 import assert from 'node:assert/strict'
-import { deadLetter } from '../../src/operators/dead-letter.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import type { Queue } from '../../src/queue.js'
-import { drain } from '../../src/sinks/drain.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepths, drainPayloads, makeDeadLetters } from '../steps.js'
-import { all, callsOf, range } from '../wait.js'
+import { deadLetter } from '../../src/operators/dead-letter.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import type { Queue } from '../../src/queue.ts'
+import { drain } from '../../src/sinks/drain.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepths, drainPayloads, makeDeadLetters } from '../steps.ts'
+import { all, callsOf, range } from '../wait.ts'
 
 async function idsOf(queue: Queue<string>): Promise<string[]> {
   return (await all(queue.deadLetters)).map(({ id }) => id)

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { Delivery, Settlement } from '../../src/contract/api/delivery.js'
-import type { Queue } from '../../src/queue.js'
-import { alone, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
-import { assertConserved, range, seeded, soon, until } from '../wait.js'
+import type { Delivery, Settlement } from '../../src/contract/api/delivery.ts'
+import type { Queue } from '../../src/queue.ts'
+import { alone, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepth, makeDeadLetters, nextNow } from '../steps.ts'
+import { assertConserved, range, seeded, soon, until } from '../wait.ts'
 
 /** The counts are right at every instant. */
 export const depths: Concern = {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { type Concern, waitingScenario } from '../kit.js'
-import { assertDepths, nextNow } from '../steps.js'
-import { soon } from '../wait.js'
+import { type Concern, waitingScenario } from '../kit.ts'
+import { assertDepths, nextNow } from '../steps.ts'
+import { soon } from '../wait.ts'
 
 export const idling: Concern = {
   name: 'waiting until a queue is idle',

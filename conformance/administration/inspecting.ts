@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { onStage, type Stage } from '../driver/lifecycle-stage.js'
-import { type Concern, having, havingVerb, type Need, scenario } from '../kit.js'
-import { nextNow } from '../steps.js'
-import { range } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { onStage, type Stage } from '../driver/lifecycle-stage.ts'
+import { type Concern, having, havingVerb, type Need, scenario } from '../kit.ts'
+import { nextNow } from '../steps.ts'
+import { range } from '../wait.ts'
 
 const HOUR_MS = 3_600_000
 const INSPECTS = havingVerb('inspect')

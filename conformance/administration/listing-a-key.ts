@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
-import { nextNow } from '../steps.js'
-import { range } from '../wait.js'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, having, scenario } from '../kit.ts'
+import { nextNow } from '../steps.ts'
+import { range } from '../wait.ts'
 
 const HOUR_MS = 3_600_000
 /** Another key begins with this one. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, makeDeadLetters, nextNow } from '../steps.js'
-import { isAboutNow } from '../time.js'
-import { all, callsOf, range, soon } from '../wait.js'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, makeDeadLetters, nextNow } from '../steps.ts'
+import { isAboutNow } from '../time.ts'
+import { all, callsOf, range, soon } from '../wait.ts'
 
 /** Listings show each message once, in order, and change nothing. */
 export const listing: Concern = {

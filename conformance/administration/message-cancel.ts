@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { MessageCancelledError } from '../../src/contract/errors/errors.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { run } from '../../src/sinks/run.js'
-import { crashOnce } from '../doomed.js'
-import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { aborted, assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
-import { range, roundTrips, soon, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { MessageCancelledError } from '../../src/contract/errors/errors.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { run } from '../../src/sinks/run.ts'
+import { crashOnce } from '../doomed.ts'
+import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { aborted, assertDepth, drainPayloads, nextNow, receive } from '../steps.ts'
+import { range, roundTrips, soon, until } from '../wait.ts'
 
 /** A message that is cancelled is not delivered again, and all processes learn of it. */
 export const messageCancel: Concern = {

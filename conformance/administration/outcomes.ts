@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { deserialize, serialize } from 'node:v8'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { run } from '../../src/sinks/run.js'
-import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { assertDepth, enqueueMany, nextNow } from '../steps.js'
-import { assertPending, range, roundTrips, soon, until } from '../wait.js'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { run } from '../../src/sinks/run.ts'
+import { type Bench, type Concern, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { assertDepth, enqueueMany, nextNow } from '../steps.ts'
+import { assertPending, range, roundTrips, soon, until } from '../wait.ts'
 
 /** Every process can learn how a message ended. */
 export const outcomes: Concern = {

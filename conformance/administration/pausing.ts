@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { run } from '../../src/sinks/run.js'
-import { crashOnce } from '../doomed.js'
-import { withoutPolls } from '../hinted.js'
-import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
-import { assertPending, range, roundTrips, soon, startWaiting, until } from '../wait.js'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { run } from '../../src/sinks/run.ts'
+import { crashOnce } from '../doomed.ts'
+import { withoutPolls } from '../hinted.ts'
+import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, nextNow, receive } from '../steps.ts'
+import { assertPending, range, roundTrips, soon, startWaiting, until } from '../wait.ts'
 
 /** A paused queue delivers nothing, and still takes messages and settlements. */
 export const pausing: Concern = {

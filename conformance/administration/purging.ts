@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import { LeaseLostError } from '../../src/contract/errors/errors.js'
-import { type OpenQueue, openQueueOf } from '../../src/engine/store/open-queue.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { run } from '../../src/sinks/run.js'
-import { whileLeased } from '../doomed.js'
-import { type Bench, type Concern, havingVerb, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.js'
-import { all, range, roundTrips, tick, until } from '../wait.js'
+import { LeaseLostError } from '../../src/contract/errors/errors.ts'
+import { type OpenQueue, openQueueOf } from '../../src/engine/store/open-queue.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { run } from '../../src/sinks/run.ts'
+import { whileLeased } from '../doomed.ts'
+import { type Bench, type Concern, havingVerb, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, enqueueMany, makeDeadLetters, nextNow, receive } from '../steps.ts'
+import { all, range, roundTrips, tick, until } from '../wait.ts'
 
 /** A purge deletes and counts the messages in the named states, and no others. */
 export const purging: Concern = {

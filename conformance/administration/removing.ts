@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { ClosedError, NotEmptyError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { consume } from '../../src/sinks/consume.js'
-import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, having, havingVerb, scenario } from '../kit.js'
-import { assertDepth, drainPayloads, makeDeadLetters, nextNow, receive } from '../steps.js'
-import { all, range, roundTrips, soon, startWaiting } from '../wait.js'
+import { ClosedError, NotEmptyError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { consume } from '../../src/sinks/consume.ts'
+import { withoutPolls } from '../hinted.ts'
+import { type Bench, type Concern, having, havingVerb, scenario } from '../kit.ts'
+import { assertDepth, drainPayloads, makeDeadLetters, nextNow, receive } from '../steps.ts'
+import { all, range, roundTrips, soon, startWaiting } from '../wait.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import type { QueueOptions, SettingChanges } from '../../src/contract/api/queue.js'
-import { bytes, type Codec, json } from '../../src/contract/codecs/codec.js'
-import { LimitError, MillraceError, QueueFullError, SettingsConflictError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, enqueueMany, nextNow } from '../steps.js'
-import { all, range } from '../wait.js'
+import type { QueueOptions, SettingChanges } from '../../src/contract/api/queue.ts'
+import { bytes, type Codec, json } from '../../src/contract/codecs/codec.ts'
+import { LimitError, MillraceError, QueueFullError, SettingsConflictError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, enqueueMany, nextNow } from '../steps.ts'
+import { all, range } from '../wait.ts'
 
 type Shared = Pick<QueueOptions<string>, 'codec' | 'maxDeliveries' | 'ageing' | 'limits' | 'retention'>
 

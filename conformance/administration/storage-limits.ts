@@ -2,12 +2,12 @@
  * The bounds on what a queue keeps of ended messages: `retention.maxDead`, `retention.deadMs` and `history.maxBytes`.
  */
 import assert from 'node:assert/strict'
-import { InvalidOptionError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { consume } from '../../src/sinks/consume.js'
-import { type Concern, having, type Need, scenario, waitingScenario } from '../kit.js'
-import { assertDepths, makeDeadLetters, nextNow } from '../steps.js'
-import { all, range } from '../wait.js'
+import { InvalidOptionError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { consume } from '../../src/sinks/consume.ts'
+import { type Concern, having, type Need, scenario, waitingScenario } from '../kit.ts'
+import { assertDepths, makeDeadLetters, nextNow } from '../steps.ts'
+import { all, range } from '../wait.ts'
 
 const HOUR_MS = 3_600_000
 /** Stores differ in what they add to the size of a message. That is small beside this size. */

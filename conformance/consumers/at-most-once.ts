@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { whileLeased } from '../doomed.js'
-import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { assertDepth, nextNow } from '../steps.js'
-import { range, roundTrips, soon, until } from '../wait.js'
+import { whileLeased } from '../doomed.ts'
+import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { assertDepth, nextNow } from '../steps.ts'
+import { range, roundTrips, soon, until } from '../wait.ts'
 
 /** take() delivers a message once or never. */
 export const atMostOnce: Concern = {

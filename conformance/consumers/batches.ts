@@ -3,10 +3,10 @@
  */
 
 import assert from 'node:assert/strict'
-import { batch, concatMap, type Delivery, type Flow, forEach, mergeMap, pipe, run } from '../../src/index.js'
-import { type Concern, waitingScenario } from '../kit.js'
-import { assertDepth } from '../steps.js'
-import { range, soon, until } from '../wait.js'
+import { batch, concatMap, type Delivery, type Flow, forEach, mergeMap, pipe, run } from '../../src/index.ts'
+import { type Concern, waitingScenario } from '../kit.ts'
+import { assertDepth } from '../steps.ts'
+import { range, soon, until } from '../wait.ts'
 
 export type Batch = readonly Delivery<number>[]
 type Work = (deliveries: Batch) => Promise<void>

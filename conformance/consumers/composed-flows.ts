@@ -4,11 +4,11 @@
 
 import assert from 'node:assert/strict'
 import { merge } from 'rxjs'
-import { type Delivery, drain, mergeMap, merge as mergeQueues, pipe, type Queue, run } from '../../src/index.js'
-import { memoryBackend } from '../../src/sources/memory/index.js'
-import { type Concern, scenario } from '../kit.js'
-import { assertDepth, filled, gate } from '../steps.js'
-import { roundTrips, soon, until } from '../wait.js'
+import { type Delivery, drain, mergeMap, merge as mergeQueues, pipe, type Queue, run } from '../../src/index.ts'
+import { memoryBackend } from '../../src/sources/memory/index.ts'
+import { type Concern, scenario } from '../kit.ts'
+import { assertDepth, filled, gate } from '../steps.ts'
+import { roundTrips, soon, until } from '../wait.ts'
 
 /** A flow of several sources claims, stops and ends like a flow of one source. */
 export const composedFlows: Concern = {

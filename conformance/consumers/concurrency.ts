@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import type { Queue } from '../../src/queue.js'
-import { run } from '../../src/sinks/run.js'
-import { type Bench, type Concern, scenario, steadyScenario } from '../kit.js'
-import { assertDepth, filled, gate, nextNow, receive } from '../steps.js'
-import { callsOf, range, roundTrips, soon, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import type { Queue } from '../../src/queue.ts'
+import { run } from '../../src/sinks/run.ts'
+import { type Bench, type Concern, scenario, steadyScenario } from '../kit.ts'
+import { assertDepth, filled, gate, nextNow, receive } from '../steps.ts'
+import { callsOf, range, roundTrips, soon, until } from '../wait.ts'
 
 /** A consumer claims only as many messages as it can work on. */
 export const concurrency: Concern = {

@@ -2,11 +2,11 @@
  * `delivery.advance()`: a cursor travels with renewals and settlements, and the next claim of its message gets it.
  */
 import assert from 'node:assert/strict'
-import type { NewCursor } from '../../src/contract/driver/driver.js'
-import { onStage } from '../driver/lifecycle-stage.js'
-import { type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { nextNow } from '../steps.js'
-import { all, until } from '../wait.js'
+import type { NewCursor } from '../../src/contract/driver/driver.ts'
+import { onStage } from '../driver/lifecycle-stage.ts'
+import { type Concern, having, scenario, waitingScenario } from '../kit.ts'
+import { nextNow } from '../steps.ts'
+import { all, until } from '../wait.ts'
 
 function cursorIn(shown: object | undefined): unknown {
   return shown && 'cursor' in shown ? shown.cursor : undefined

@@ -2,18 +2,18 @@
  * A consumer that skips keys waits although messages are ready. It must still get its hints, and must not use up those of others.
  */
 import assert from 'node:assert/strict'
-import type { Operator } from '../../src/contract/api/flow.js'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import { asFlow, DerivedFlow } from '../../src/engine/border/flow.js'
-import { FullKeys } from '../../src/engine/source/full-keys.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import type { Queue } from '../../src/queue.js'
-import { run } from '../../src/sinks/run.js'
-import type { FaultyBackend } from '../../src/testing/faulty-backend.js'
-import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, having, type Scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertPending, callsOf, soon, until } from '../wait.js'
+import type { Operator } from '../../src/contract/api/flow.ts'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import { asFlow, DerivedFlow } from '../../src/engine/border/flow.ts'
+import { FullKeys } from '../../src/engine/source/full-keys.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import type { Queue } from '../../src/queue.ts'
+import { run } from '../../src/sinks/run.ts'
+import type { FaultyBackend } from '../../src/testing/faulty-backend.ts'
+import { withoutPolls } from '../hinted.ts'
+import { type Bench, type Concern, having, type Scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertPending, callsOf, soon, until } from '../wait.ts'
 
 /** Longer than a hint takes, and than a store waits for the process that it has woken. */
 const QUIET_MS = 150

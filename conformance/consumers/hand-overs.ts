@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { SettleCommand } from '../../src/contract/driver/driver.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, nextNow, receive } from '../steps.js'
-import { range } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { SettleCommand } from '../../src/contract/driver/driver.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, nextNow, receive } from '../steps.ts'
+import { range } from '../wait.ts'
 
 /** A message that goes back without a failure loses no attempt. Only the live claim can settle. */
 export const handOvers: Concern = {

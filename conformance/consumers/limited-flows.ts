@@ -3,18 +3,18 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import { RetryAfter } from '../../src/contract/errors/errors.js'
-import { deadLetter } from '../../src/operators/dead-letter.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { retryInPlace } from '../../src/operators/retry-in-place.js'
-import { pipe } from '../../src/pipe.js'
-import type { Queue } from '../../src/queue.js'
-import { run } from '../../src/sinks/run.js'
-import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, assertDepths, nextNow, receive } from '../steps.js'
-import { range, roundTrips, soon, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import { RetryAfter } from '../../src/contract/errors/errors.ts'
+import { deadLetter } from '../../src/operators/dead-letter.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { retryInPlace } from '../../src/operators/retry-in-place.ts'
+import { pipe } from '../../src/pipe.ts'
+import type { Queue } from '../../src/queue.ts'
+import { run } from '../../src/sinks/run.ts'
+import { type Bench, type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, assertDepths, nextNow, receive } from '../steps.ts'
+import { range, roundTrips, soon, until } from '../wait.ts'
 
 /** Handles all messages of a queue with three clients at once. */
 async function handleAll(

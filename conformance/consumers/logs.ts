@@ -2,11 +2,11 @@
  * `delivery.log()`: lines travel with renewals and settlements, and stay with their message.
  */
 import assert from 'node:assert/strict'
-import type { LogLine, NewLines } from '../../src/contract/driver/driver.js'
-import { onStage } from '../driver/lifecycle-stage.js'
-import { type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { nextNow } from '../steps.js'
-import { all, range, until } from '../wait.js'
+import type { LogLine, NewLines } from '../../src/contract/driver/driver.ts'
+import { onStage } from '../driver/lifecycle-stage.ts'
+import { type Concern, having, scenario, waitingScenario } from '../kit.ts'
+import { nextNow } from '../steps.ts'
+import { all, range, until } from '../wait.ts'
 
 /** The log of the first message of a listing. */
 async function logIn(listing: AsyncIterable<{ readonly log?: readonly LogLine[] }>): Promise<string[] | undefined> {

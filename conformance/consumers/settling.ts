@@ -3,12 +3,12 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery, Settlement } from '../../src/contract/api/delivery.js'
-import type { Queue } from '../../src/queue.js'
-import { doomed, stopRenewing, whileLeased } from '../doomed.js'
-import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepths, firstOf, receive } from '../steps.js'
-import { all, callsOf, tick } from '../wait.js'
+import type { Delivery, Settlement } from '../../src/contract/api/delivery.ts'
+import type { Queue } from '../../src/queue.ts'
+import { doomed, stopRenewing, whileLeased } from '../doomed.ts'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepths, firstOf, receive } from '../steps.ts'
+import { all, callsOf, tick } from '../wait.ts'
 
 async function ackTwice(bench: Bench): Promise<void> {
   const queue = bench.queue()

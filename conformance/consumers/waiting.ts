@@ -4,10 +4,10 @@
 
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
-import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, scenario, steadyScenario, type WaitingBench } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { callsOf, range, roundTrips, soon, startWaiting, tick } from '../wait.js'
+import { withoutPolls } from '../hinted.ts'
+import { type Bench, type Concern, scenario, steadyScenario, type WaitingBench } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { callsOf, range, roundTrips, soon, startWaiting, tick } from '../wait.ts'
 
 async function boundedWait(bench: WaitingBench): Promise<void> {
   const queue = bench.queue()

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { BookReply, BookRequest } from '../../src/contract/driver/driver.js'
-import { LIMIT } from '../../src/contract/reserved/names.js'
-import { type Bench, type Concern, havingVerb, type Scenario, scenario } from '../kit.js'
-import { range } from '../wait.js'
-import { Stage } from './lifecycle-stage.js'
+import type { BookReply, BookRequest } from '../../src/contract/driver/driver.ts'
+import { LIMIT } from '../../src/contract/reserved/names.ts'
+import { type Bench, type Concern, havingVerb, type Scenario, scenario } from '../kit.ts'
+import { range } from '../wait.ts'
+import { Stage } from './lifecycle-stage.ts'
 
 const HOUR_MS = 3_600_000
 /** A cost of 1 takes an hour of the pace, so the speed of the machine changes no answer. */

@@ -3,13 +3,13 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, NewMessage, Rate, SharedSettings } from '../../src/contract/driver/driver.js'
-import { InvalidOptionError } from '../../src/contract/errors/errors.js'
-import { DEFAULT_SETTINGS } from '../../src/contract/settings/settings.js'
-import { type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.js'
-import type { Time } from '../time.js'
-import { range } from '../wait.js'
-import { onStage, type Stage } from './lifecycle-stage.js'
+import type { Claim, NewMessage, Rate, SharedSettings } from '../../src/contract/driver/driver.ts'
+import { InvalidOptionError } from '../../src/contract/errors/errors.ts'
+import { DEFAULT_SETTINGS } from '../../src/contract/settings/settings.ts'
+import { type Concern, having, type Scenario, scenario, waitingScenario } from '../kit.ts'
+import type { Time } from '../time.ts'
+import { range } from '../wait.ts'
+import { onStage, type Stage } from './lifecycle-stage.ts'
 
 export const TURNS = { perKey: { concurrency: null, whenFailed: 'wait' } } as const
 export const IN_ORDER = { perKey: { concurrency: 1, whenFailed: 'wait' } } as const

@@ -8,9 +8,9 @@ import {
   type ExportedMessage,
   type ExportedState,
   type QueueDriver,
-} from '../../src/contract/driver/driver.js'
-import { type Bench, type Concern, havingVerb, scenario } from '../kit.js'
-import { onStage, type Stage } from './lifecycle-stage.js'
+} from '../../src/contract/driver/driver.ts'
+import { type Bench, type Concern, havingVerb, scenario } from '../kit.ts'
+import { onStage, type Stage } from './lifecycle-stage.ts'
 
 const LONG_AGO = Date.UTC(2020, 0)
 const FAR_AHEAD = Date.UTC(2200, 0)

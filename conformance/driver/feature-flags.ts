@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { DriverFeatures } from '../../src/contract/driver/driver.js'
-import { RetryAfter, UnsupportedError } from '../../src/contract/errors/errors.js'
-import { type Bench, type Concern, lacking, scenario } from '../kit.js'
-import { assertDepth, nextNow } from '../steps.js'
-import { all } from '../wait.js'
+import type { DriverFeatures } from '../../src/contract/driver/driver.ts'
+import { RetryAfter, UnsupportedError } from '../../src/contract/errors/errors.ts'
+import { type Bench, type Concern, lacking, scenario } from '../kit.ts'
+import { assertDepth, nextNow } from '../steps.ts'
+import { all } from '../wait.ts'
 
 type Flag = keyof DriverFeatures
 

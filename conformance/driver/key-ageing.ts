@@ -2,11 +2,11 @@
  * `ageing` in a queue whose keys take turns: a priority up to the cap orders the messages of its key, and each round.
  */
 import assert from 'node:assert/strict'
-import { type Claim, DEFAULT_SETTINGS } from '../../src/contract/driver/driver.js'
-import { type Concern, having, type Scenario, waitingScenario } from '../kit.js'
-import { range } from '../wait.js'
-import { claimIds, IN_ORDER, limited, put, TURNS, whyOf } from './claim-limits.js'
-import { onStage, type Stage } from './lifecycle-stage.js'
+import { type Claim, DEFAULT_SETTINGS } from '../../src/contract/driver/driver.ts'
+import { type Concern, having, type Scenario, waitingScenario } from '../kit.ts'
+import { range } from '../wait.ts'
+import { claimIds, IN_ORDER, limited, put, TURNS, whyOf } from './claim-limits.ts'
+import { onStage, type Stage } from './lifecycle-stage.ts'
 
 const HOUR_MS = 3_600_000
 const AGEING = { ageing: { stepMs: HOUR_MS, cap: 5 } } as const

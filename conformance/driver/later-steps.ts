@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../src/contract/driver/driver.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
-import { drainWithGaps } from '../steps.js'
-import { range } from '../wait.js'
-import { onStage, type Stage } from './lifecycle-stage.js'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../src/contract/driver/driver.ts'
+import { type Bench, type Concern, having, scenario } from '../kit.ts'
+import { drainWithGaps } from '../steps.ts'
+import { range } from '../wait.ts'
+import { onStage, type Stage } from './lifecycle-stage.ts'
 
 const HOUR_MS = 3_600_000
 /** A message may return so often in a row before it has to wait. */

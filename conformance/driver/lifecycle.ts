@@ -6,11 +6,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, SettleState } from '../../src/contract/driver/driver.js'
-import { type Bench, type Concern, havingVerb, type Scenario, scenario, waitingScenario } from '../kit.js'
-import type { Time } from '../time.js'
-import { until } from '../wait.js'
-import { type End, onStage, Stage, type Where } from './lifecycle-stage.js'
+import type { Claim, SettleState } from '../../src/contract/driver/driver.ts'
+import { type Bench, type Concern, havingVerb, type Scenario, scenario, waitingScenario } from '../kit.ts'
+import type { Time } from '../time.ts'
+import { until } from '../wait.ts'
+import { type End, onStage, Stage, type Where } from './lifecycle-stage.ts'
 
 interface Variant {
   readonly maxDeliveries: 1 | 2

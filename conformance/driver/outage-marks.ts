@@ -2,10 +2,10 @@
  * The mark of a message that waits for the end of an outage, and what becomes of its time to live and its lost leases.
  */
 import assert from 'node:assert/strict'
-import type { KeyFailure } from '../../src/contract/driver/driver.js'
-import { type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { isAboutNow, until } from '../time.js'
-import { type End, onStage, type Stage } from './lifecycle-stage.js'
+import type { KeyFailure } from '../../src/contract/driver/driver.ts'
+import { type Concern, having, scenario, waitingScenario } from '../kit.ts'
+import { isAboutNow, until } from '../time.ts'
+import { type End, onStage, type Stage } from './lifecycle-stage.ts'
 
 export const HOUR_MS = 3_600_000
 export const RETRY = { kind: 'requeue', delayMs: 0, countAttempt: true } as const

@@ -3,12 +3,12 @@
  */
 
 import assert from 'node:assert/strict'
-import type { QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
-import { QueueFullError, TokenExpiredError } from '../../src/contract/errors/errors.js'
-import { WORKFLOW } from '../../src/contract/reserved/names.js'
-import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { range } from '../wait.js'
-import { MESSAGE, onStage, refusesAt, type Stage } from './lifecycle-stage.js'
+import type { QueueDriver, RequestToken } from '../../src/contract/driver/driver.ts'
+import { QueueFullError, TokenExpiredError } from '../../src/contract/errors/errors.ts'
+import { WORKFLOW } from '../../src/contract/reserved/names.ts'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { range } from '../wait.ts'
+import { MESSAGE, onStage, refusesAt, type Stage } from './lifecycle-stage.ts'
 
 const CLAIM = { max: 1, leaseMs: 60_000, take: false, consumer: 'c' }
 const MORE = { ...MESSAGE, id: 'more', priority: 0, delayMs: 0 }

@@ -3,9 +3,9 @@
  * it as an integer in the middle of an operation, as Redis 7.2.4 does.
  */
 import assert from 'node:assert/strict'
-import { LIMIT, TOPIC } from '../../src/contract/reserved/names.js'
-import { type Concern, having, havingVerb, type Scenario, scenario } from '../kit.js'
-import { onStage, Stage } from './lifecycle-stage.js'
+import { LIMIT, TOPIC } from '../../src/contract/reserved/names.ts'
+import { type Concern, having, havingVerb, type Scenario, scenario } from '../kit.ts'
+import { onStage, Stage } from './lifecycle-stage.ts'
 
 const BYTES = Buffer.from('1')
 

@@ -2,11 +2,11 @@
  * `ClaimRequest.skipKeys`: a claim steps over the keys for which its consumer has no room.
  */
 import assert from 'node:assert/strict'
-import { MAX_SKIP_KEYS } from '../../src/contract/settings/ceilings.js'
-import { type Concern, having, type Scenario } from '../kit.js'
-import { range } from '../wait.js'
-import { IN_ORDER, limited, put, TURNS } from './claim-limits.js'
-import type { Stage } from './lifecycle-stage.js'
+import { MAX_SKIP_KEYS } from '../../src/contract/settings/ceilings.ts'
+import { type Concern, having, type Scenario } from '../kit.ts'
+import { range } from '../wait.ts'
+import { IN_ORDER, limited, put, TURNS } from './claim-limits.ts'
+import type { Stage } from './lifecycle-stage.ts'
 
 /** A store may claim in another way under a rate. */
 const WITH_RATE = { ...TURNS, rate: { limit: 1_000, perMs: 3_600_000, perKey: true } } as const

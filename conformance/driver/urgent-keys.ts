@@ -3,12 +3,12 @@
  * The first less urgent key goes before it, so that the round ends.
  */
 import assert from 'node:assert/strict'
-import type { Claim } from '../../src/contract/driver/driver.js'
-import { type Concern, having, type Scenario, waitingScenario } from '../kit.js'
-import { range } from '../wait.js'
-import { claimIds, limited, TURNS } from './claim-limits.js'
-import { assertClaims, BOTH, putRanked } from './key-ageing.js'
-import { onStage, type Stage } from './lifecycle-stage.js'
+import type { Claim } from '../../src/contract/driver/driver.ts'
+import { type Concern, having, type Scenario, waitingScenario } from '../kit.ts'
+import { range } from '../wait.ts'
+import { claimIds, limited, TURNS } from './claim-limits.ts'
+import { assertClaims, BOTH, putRanked } from './key-ageing.ts'
+import { onStage, type Stage } from './lifecycle-stage.ts'
 
 const HOUR_MS = 3_600_000
 const CUSTOMERS = 3_000

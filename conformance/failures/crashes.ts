@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { EnqueueOptions } from '../../src/contract/api/queue.js'
-import type { Queue } from '../../src/queue.js'
-import type { FaultKind } from '../../src/testing/faulty-backend.js'
-import { type Doomed, doomed, whileLeased } from '../doomed.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { EnqueueOptions } from '../../src/contract/api/queue.ts'
+import type { Queue } from '../../src/queue.ts'
+import type { FaultKind } from '../../src/testing/faulty-backend.ts'
+import { type Doomed, doomed, whileLeased } from '../doomed.ts'
 import {
   alone,
   type Bench,
@@ -16,9 +16,9 @@ import {
   steadyScenario,
   type WaitingBench,
   waitingScenario,
-} from '../kit.js'
-import { assertDepths, gate, receive } from '../steps.js'
-import { all, assertConserved, callsOf, range, soon, tick, until } from '../wait.js'
+} from '../kit.ts'
+import { assertDepths, gate, receive } from '../steps.ts'
+import { all, assertConserved, callsOf, range, soon, tick, until } from '../wait.ts'
 
 /** Only the dying consumer has a short lease, unless the test is about the other one. */
 async function holdsFive(bench: WaitingBench, leaseMs: number, ofOwner?: { readonly leaseMs: number }) {

@@ -3,13 +3,13 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../src/contract/driver/driver.js'
-import type { Queue } from '../../src/queue.js'
-import { sweptUntil } from '../doomed.js'
-import { alone, type Bench, type Concern, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { MAX_POLL_MS } from '../time.js'
-import { range, until } from '../wait.js'
+import type { Claim, QueueDriver, RenewResult, RequestToken, SettleState } from '../../src/contract/driver/driver.ts'
+import type { Queue } from '../../src/queue.ts'
+import { sweptUntil } from '../doomed.ts'
+import { alone, type Bench, type Concern, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { MAX_POLL_MS } from '../time.ts'
+import { range, until } from '../wait.ts'
 
 const MESSAGES = 40
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { filled, firstOf, nextNow, recorded } from '../steps.js'
-import { all, until } from '../wait.js'
+import { type Concern, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { filled, firstOf, nextNow, recorded } from '../steps.ts'
+import { all, until } from '../wait.ts'
 
 /** A consumer can extend a live lease, and report its progress with it. */
 export const leaseLimits: Concern = {

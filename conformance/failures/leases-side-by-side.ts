@@ -3,10 +3,10 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery, Queue, QueueSource } from '../../src/index.js'
-import { type Concern, steadyScenario, type WaitingBench } from '../kit.js'
-import { assertDepth, filled, nextNow } from '../steps.js'
-import { soon } from '../wait.js'
+import type { Delivery, Queue, QueueSource } from '../../src/index.ts'
+import { type Concern, steadyScenario, type WaitingBench } from '../kit.ts'
+import { assertDepth, filled, nextNow } from '../steps.ts'
+import { soon } from '../wait.ts'
 
 /** Each lease is renewed in time, and each ends in time, whatever the other leases are. */
 export const leasesSideBySide: Concern = {

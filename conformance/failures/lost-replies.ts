@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { Queue } from '../../src/queue.js'
-import type { Verb } from '../../src/testing/faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepth, makeDeadLetters, nextNow } from '../steps.js'
-import { callsOf, soon } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { Queue } from '../../src/queue.ts'
+import type { Verb } from '../../src/testing/faulty-backend.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepth, makeDeadLetters, nextNow } from '../steps.ts'
+import { callsOf, soon } from '../wait.ts'
 
 /** A request whose answer is lost has one effect, and its repeat gets the first answer. */
 export const lostReplies: Concern = {

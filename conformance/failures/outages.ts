@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { BackendError, BackendUnavailableError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import type { FaultyBackend } from '../../src/testing/faulty-backend.js'
-import { hinted, withoutPolls } from '../hinted.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { nextNow, receive, recorded } from '../steps.js'
-import { callsOf, roundTrips, soon, startWaiting, until } from '../wait.js'
+import { BackendError, BackendUnavailableError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import type { FaultyBackend } from '../../src/testing/faulty-backend.ts'
+import { hinted, withoutPolls } from '../hinted.ts'
+import { type Concern, scenario, waitingScenario } from '../kit.ts'
+import { nextNow, receive, recorded } from '../steps.ts'
+import { callsOf, roundTrips, soon, startWaiting, until } from '../wait.ts'
 
 /** An unreachable backend is not reported as an empty queue, and consumers go on after the outage. */
 export const outages: Concern = {

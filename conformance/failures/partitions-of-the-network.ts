@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { LeaseLostError } from '../../src/contract/errors/errors.js'
-import type { FaultyBackend } from '../../src/testing/faulty-backend.js'
-import { whileLeased } from '../doomed.js'
-import { type Concern, waitingScenario } from '../kit.js'
-import { assertDepth, firstOf, receive, recorded } from '../steps.js'
-import { soon, until } from '../wait.js'
+import { LeaseLostError } from '../../src/contract/errors/errors.ts'
+import type { FaultyBackend } from '../../src/testing/faulty-backend.ts'
+import { whileLeased } from '../doomed.ts'
+import { type Concern, waitingScenario } from '../kit.ts'
+import { assertDepth, firstOf, receive, recorded } from '../steps.ts'
+import { soon, until } from '../wait.ts'
 
 /** A partition that is longer than the lease loses all claims, and their holders notice it. */
 export const networkPartitions: Concern = {

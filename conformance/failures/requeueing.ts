@@ -3,14 +3,14 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { retryLater } from '../../src/operators/retry-later.js'
-import { pipe } from '../../src/pipe.js'
-import { crashOnce, sweptUntil } from '../doomed.js'
-import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepths, drainPayloads, receive } from '../steps.js'
-import { all, range, soon, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { retryLater } from '../../src/operators/retry-later.ts'
+import { pipe } from '../../src/pipe.ts'
+import { crashOnce, sweptUntil } from '../doomed.ts'
+import { type Bench, type Concern, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepths, drainPayloads, receive } from '../steps.ts'
+import { all, range, soon, until } from '../wait.ts'
 
 /** Returns the first of three messages, and checks that it comes first again, with this attempt. */
 async function returnsToItsPosition(

@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Claim, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
-import type { Queue } from '../../src/queue.js'
-import { alone, type Bench, type Concern, steadyScenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { all, range, until } from '../wait.js'
+import type { Claim, QueueDriver, RequestToken } from '../../src/contract/driver/driver.ts'
+import type { Queue } from '../../src/queue.ts'
+import { alone, type Bench, type Concern, steadyScenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { all, range, until } from '../wait.ts'
 
 /** Runs `work` while two other processes sweep the queue all the time. */
 async function whileSwept<R>(bench: WaitingBench, queue: Queue<string>, work: () => Promise<R>): Promise<R> {

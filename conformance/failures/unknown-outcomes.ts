@@ -3,12 +3,12 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery, Settlement } from '../../src/contract/api/delivery.js'
-import type { Queue } from '../../src/queue.js'
-import type { FaultKind } from '../../src/testing/faulty-backend.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { callsOf, soon } from '../wait.js'
+import type { Delivery, Settlement } from '../../src/contract/api/delivery.ts'
+import type { Queue } from '../../src/queue.ts'
+import type { FaultKind } from '../../src/testing/faulty-backend.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { callsOf, soon } from '../wait.ts'
 
 interface Settling {
   readonly settle: (delivery: Delivery<string>, target: Queue<string>) => Promise<Settlement>

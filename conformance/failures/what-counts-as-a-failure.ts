@@ -3,10 +3,10 @@
  */
 
 import assert from 'node:assert/strict'
-import { type Failure, filter, mergeMap, pipe, retryLater, run } from '../../src/index.js'
-import { type Concern, scenario } from '../kit.js'
-import { assertDepth, filled } from '../steps.js'
-import { range, soon } from '../wait.js'
+import { type Failure, filter, mergeMap, pipe, retryLater, run } from '../../src/index.ts'
+import { type Concern, scenario } from '../kit.ts'
+import { assertDepth, filled } from '../steps.ts'
+import { range, soon } from '../wait.ts'
 
 /** Results of handlers that cannot be stored. */
 const UNSTORABLE: readonly (readonly [name: string, result: () => unknown])[] = [

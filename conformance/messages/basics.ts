@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepths, drainPayloads, receive } from '../steps.js'
-import { isAboutNow } from '../time.js'
-import { all, idsIn, range, soon, startWaiting } from '../wait.js'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepths, drainPayloads, receive } from '../steps.ts'
+import { isAboutNow } from '../time.ts'
+import { all, idsIn, range, soon, startWaiting } from '../wait.ts'
 
 async function leavesNoTrace(bench: Bench): Promise<void> {
   const queue = bench.queue({ retention: { maxOutcomes: 0 } })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { run } from '../../src/sinks/run.js'
-import { withoutPolls } from '../hinted.js'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { run } from '../../src/sinks/run.ts'
+import { withoutPolls } from '../hinted.ts'
 import {
   alone,
   type Concern,
@@ -12,10 +12,10 @@ import {
   steadyScenario,
   type WaitingBench,
   waitingScenario,
-} from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.js'
-import { withWrongClock } from '../time.js'
-import { callsOf, range, roundTrips, soon, startWaiting } from '../wait.js'
+} from '../kit.ts'
+import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.ts'
+import { withWrongClock } from '../time.ts'
+import { callsOf, range, roundTrips, soon, startWaiting } from '../wait.ts'
 
 const DAY_MS = 86_400_000
 

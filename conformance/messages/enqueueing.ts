@@ -3,14 +3,14 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Enqueued, Entry } from '../../src/contract/api/queue.js'
-import { InvalidOptionError, LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import type { FaultKind } from '../../src/testing/faulty-backend.js'
-import { alone, type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepths, drainPayloads, receive } from '../steps.js'
-import { withWrongClock } from '../time.js'
-import { assertConserved, callsOf, idsIn, range, soon } from '../wait.js'
+import type { Enqueued, Entry } from '../../src/contract/api/queue.ts'
+import { InvalidOptionError, LimitError, QueueFullError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import type { FaultKind } from '../../src/testing/faulty-backend.ts'
+import { alone, type Bench, type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepths, drainPayloads, receive } from '../steps.ts'
+import { withWrongClock } from '../time.ts'
+import { assertConserved, callsOf, idsIn, range, soon } from '../wait.ts'
 
 const ENQUEUES: Readonly<Record<string, (queue: Queue<string>) => Promise<Enqueued[]>>> = {
   'with an id': async (queue) => [await queue.enqueue('a', { id: 'a' })],

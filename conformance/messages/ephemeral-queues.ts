@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import { QueueFullError, SettingsConflictError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, having, scenario, steadyScenario, waitingScenario } from '../kit.js'
-import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive } from '../steps.js'
-import { range, startWaiting, tick, until } from '../wait.js'
+import { QueueFullError, SettingsConflictError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, having, scenario, steadyScenario, waitingScenario } from '../kit.ts'
+import { assertDepths, drainPayloads, drainWithGaps, filled, nextNow, receive } from '../steps.ts'
+import { range, startWaiting, tick, until } from '../wait.ts'
 
 const ephemeral = true
 /** For queues that a test waits for. Each step of such a test must also hold if the queue has gone just before. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { alone, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.js'
-import { all, range, until } from '../wait.js'
+import { alone, type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainDeliveries, drainPayloads, enqueueMany, nextNow, receive } from '../steps.ts'
+import { all, range, until } from '../wait.ts'
 
 /** A message expires when nobody claims it within its time to live. A claimed message does not expire. */
 export const expiry: Concern = {

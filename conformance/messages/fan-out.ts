@@ -3,10 +3,10 @@
  */
 
 import assert from 'node:assert/strict'
-import { toQueue } from '../../src/sinks/to-queue.js'
-import { type Concern, scenario } from '../kit.js'
-import { assertDepths, drainPayloads, filled } from '../steps.js'
-import { soon } from '../wait.js'
+import { toQueue } from '../../src/sinks/to-queue.ts'
+import { type Concern, scenario } from '../kit.ts'
+import { assertDepths, drainPayloads, filled } from '../steps.ts'
+import { soon } from '../wait.ts'
 
 export const fanOut: Concern = {
   name: 'moving messages to several queues',

@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import { InvalidOptionError, QueueFullError } from '../../src/contract/errors/errors.js'
-import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import { InvalidOptionError, QueueFullError } from '../../src/contract/errors/errors.ts'
+import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, nextNow, receive } from '../steps.ts'
 
 const AGAIN = { id: 'a', ifExists: 'again' } as const
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { QueueFullError } from '../../src/contract/errors/errors.js'
-import { type Concern, having, scenario } from '../kit.js'
-import { assertDepths, drainPayloads, nextNow } from '../steps.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { QueueFullError } from '../../src/contract/errors/errors.ts'
+import { type Concern, having, scenario } from '../kit.ts'
+import { assertDepths, drainPayloads, nextNow } from '../steps.ts'
 
 const OPEN = { id: 'scan', ifExists: 'keepOpen' } as const
 

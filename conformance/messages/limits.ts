@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import { LimitError, QueueFullError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.js'
-import { all, range } from '../wait.js'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import { LimitError, QueueFullError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, makeDeadLetters, nextNow } from '../steps.ts'
+import { all, range } from '../wait.ts'
 
 /** A queue counts messages and bytes exactly, and keeps its limits. */
 export const limits: Concern = {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { bytes, type Codec, json } from '../../src/contract/codecs/codec.js'
-import type { Queue } from '../../src/queue.js'
-import { withoutPolls } from '../hinted.js'
-import { type Bench, type Concern, scenario, steadyScenario } from '../kit.js'
-import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, recorded } from '../steps.js'
-import { all, callsOf, range, until } from '../wait.js'
+import { bytes, type Codec, json } from '../../src/contract/codecs/codec.ts'
+import type { Queue } from '../../src/queue.ts'
+import { withoutPolls } from '../hinted.ts'
+import { type Bench, type Concern, scenario, steadyScenario } from '../kit.ts'
+import { assertDepth, drainDeliveries, drainPayloads, nextNow, receive, recorded } from '../steps.ts'
+import { all, callsOf, range, until } from '../wait.ts'
 
 /** Payloads come back unchanged, and one that does not decode stops nothing. */
 export const payloads: Concern = {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import type { Queue } from '../../src/queue.js'
-import { crashOnce } from '../doomed.js'
-import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { drainDeliveries, drainPayloads, nextNow, receive } from '../steps.js'
-import { all, range, seeded } from '../wait.js'
+import type { Queue } from '../../src/queue.ts'
+import { crashOnce } from '../doomed.ts'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { drainDeliveries, drainPayloads, nextNow, receive } from '../steps.ts'
+import { all, range, seeded } from '../wait.ts'
 
 /** Lower numbers come first, and of equal ones the older message. With ageing, waiting counts too. */
 export const priorities: Concern = {

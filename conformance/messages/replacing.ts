@@ -3,11 +3,11 @@
  */
 
 import assert from 'node:assert/strict'
-import { QueueFullError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepth, drainPayloads, nextNow, receive } from '../steps.js'
-import { all } from '../wait.js'
+import { QueueFullError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, having, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepth, drainPayloads, nextNow, receive } from '../steps.ts'
+import { all } from '../wait.ts'
 
 const REPLACE = { id: 'a', ifExists: 'replace' } as const
 

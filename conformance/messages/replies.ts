@@ -3,17 +3,17 @@
  */
 
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
 import {
   BackendUnavailableError,
   ClosedError,
   QueueFullError,
   RequestFailedError,
   RequestTimeoutError,
-} from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { consume } from '../../src/sinks/consume.js'
-import { hinted } from '../hinted.js'
+} from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { consume } from '../../src/sinks/consume.ts'
+import { hinted } from '../hinted.ts'
 import {
   type Bench,
   type Concern,
@@ -22,9 +22,9 @@ import {
   steadyScenario,
   type WaitingBench,
   waitingScenario,
-} from '../kit.js'
-import { aborted, assertDepths, receive } from '../steps.js'
-import { range, rejectsAsCancelled, soon, until } from '../wait.js'
+} from '../kit.ts'
+import { aborted, assertDepths, receive } from '../steps.ts'
+import { range, rejectsAsCancelled, soon, until } from '../wait.ts'
 
 /** Answers the requests of a queue from another client, until the test closes it. */
 async function serve<T>(bench: Bench, queue: Queue<T>, work: (delivery: Delivery<T>) => unknown): Promise<void> {

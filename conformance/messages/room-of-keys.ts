@@ -2,12 +2,12 @@
  * `perKey.maxLength`: one key neither fills a queue nor pushes out the messages of another, whichever way its messages come in.
  */
 import assert from 'node:assert/strict'
-import type { QueueOptions } from '../../src/contract/api/queue.js'
-import { QueueFullError } from '../../src/contract/errors/errors.js'
-import type { Queue } from '../../src/queue.js'
-import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, assertDepths, drainPayloads, nextNow } from '../steps.js'
-import { all, range } from '../wait.js'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
+import { QueueFullError } from '../../src/contract/errors/errors.ts'
+import type { Queue } from '../../src/queue.ts'
+import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, assertDepths, drainPayloads, nextNow } from '../steps.ts'
+import { all, range } from '../wait.ts'
 
 const LATER = { delayMs: 60_000 }
 const DROP = { whenFull: 'dropOldest' } as const

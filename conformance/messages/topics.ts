@@ -3,13 +3,13 @@
  */
 
 import assert from 'node:assert/strict'
-import { bytes } from '../../src/contract/codecs/codec.js'
-import { ClosedError, LimitError } from '../../src/contract/errors/errors.js'
-import { consume } from '../../src/sinks/consume.js'
-import { Topic } from '../../src/topic.js'
-import { type Bench, type Concern, having, scenario } from '../kit.js'
-import { assertDepths, drainPayloads, drainWithGaps, nextNow, receive, recorded } from '../steps.js'
-import { all, range, soon, startWaiting, until } from '../wait.js'
+import { bytes } from '../../src/contract/codecs/codec.ts'
+import { ClosedError, LimitError } from '../../src/contract/errors/errors.ts'
+import { consume } from '../../src/sinks/consume.ts'
+import { Topic } from '../../src/topic.ts'
+import { type Bench, type Concern, having, scenario } from '../kit.ts'
+import { assertDepths, drainPayloads, drainWithGaps, nextNow, receive, recorded } from '../steps.ts'
+import { all, range, soon, startWaiting, until } from '../wait.ts'
 
 async function twoGroups(bench: Bench) {
   const topic = bench.topic()

@@ -4,12 +4,12 @@
 
 import assert from 'node:assert/strict'
 import { getEventListeners } from 'node:events'
-import type { Queue } from '../../src/queue.js'
-import type { FaultKind } from '../../src/testing/faulty-backend.js'
-import { type Bench, type Concern, type Scenario, scenario, type WaitingBench, waitingScenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { assertPending, rejectsAsCancelled, soon, startWaiting, tick } from '../wait.js'
-import { WAYS, type Way } from '../ways.js'
+import type { Queue } from '../../src/queue.ts'
+import type { FaultKind } from '../../src/testing/faulty-backend.ts'
+import { type Bench, type Concern, type Scenario, scenario, type WaitingBench, waitingScenario } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { assertPending, rejectsAsCancelled, soon, startWaiting, tick } from '../wait.ts'
+import { WAYS, type Way } from '../ways.ts'
 
 /** One scenario for each way to consume. */
 function everyWay(title: (way: string) => string, body: (bench: Bench, way: Way) => Promise<void>): Scenario[] {

@@ -3,10 +3,10 @@
  */
 
 import assert from 'node:assert/strict'
-import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from '../../src/index.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { aborted, assertDepth, filled, gate, nextNow } from '../steps.js'
-import { soon } from '../wait.js'
+import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from '../../src/index.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { aborted, assertDepth, filled, gate, nextNow } from '../steps.ts'
+import { soon } from '../wait.ts'
 
 const CLOSINGS: Readonly<Record<string, (queue: Queue<number>, backend: Backend) => unknown[]>> = {
   'right before its backend': (queue, backend) => [queue.close(), backend.close()],

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import { BackendUnavailableError, ClosedError } from '../../src/contract/errors/errors.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import type { Queue } from '../../src/queue.js'
-import { run } from '../../src/sinks/run.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { aborted, assertDepth, gate, nextNow } from '../steps.js'
-import { all, range, roundTrips, soon, tick, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import { BackendUnavailableError, ClosedError } from '../../src/contract/errors/errors.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import type { Queue } from '../../src/queue.ts'
+import { run } from '../../src/sinks/run.ts'
+import { type Concern, scenario, waitingScenario } from '../kit.ts'
+import { aborted, assertDepth, gate, nextNow } from '../steps.ts'
+import { all, range, roundTrips, soon, tick, until } from '../wait.ts'
 
 export const NOTHING = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 

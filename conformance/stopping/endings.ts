@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import type { QueueSource } from '../../src/contract/api/source.js'
-import { mergeMap } from '../../src/operators/merge-map.js'
-import { pipe } from '../../src/pipe.js'
-import { drain } from '../../src/sinks/drain.js'
-import { run } from '../../src/sinks/run.js'
-import { type Concern, scenario, waitingScenario } from '../kit.js'
-import { assertDepth, nextNow } from '../steps.js'
-import { range, roundTrips, soon, tick, until } from '../wait.js'
+import type { QueueSource } from '../../src/contract/api/source.ts'
+import { mergeMap } from '../../src/operators/merge-map.ts'
+import { pipe } from '../../src/pipe.ts'
+import { drain } from '../../src/sinks/drain.ts'
+import { run } from '../../src/sinks/run.ts'
+import { type Concern, scenario, waitingScenario } from '../kit.ts'
+import { assertDepth, nextNow } from '../steps.ts'
+import { range, roundTrips, soon, tick, until } from '../wait.ts'
 
 /** A source with `until` completes at its end, and not before. */
 export const endings: Concern = {

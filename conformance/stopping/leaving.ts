@@ -4,12 +4,12 @@
 
 import assert from 'node:assert/strict'
 import type { Subscription } from 'rxjs'
-import type { Delivery } from '../../src/contract/api/delivery.js'
-import type { Queue } from '../../src/queue.js'
-import { gap, jitteryBackend } from '../jitter.js'
-import { type Bench, type Concern, scenario } from '../kit.js'
-import { assertDepths, receive } from '../steps.js'
-import { all, assertConserved, assertPending, range, roundTrips, seeded, soon, until } from '../wait.js'
+import type { Delivery } from '../../src/contract/api/delivery.ts'
+import type { Queue } from '../../src/queue.ts'
+import { gap, jitteryBackend } from '../jitter.ts'
+import { type Bench, type Concern, scenario } from '../kit.ts'
+import { assertDepths, receive } from '../steps.ts'
+import { all, assertConserved, assertPending, range, roundTrips, seeded, soon, until } from '../wait.ts'
 
 /** A consumer of a few messages. The test decides when to cancel it. */
 export interface Taker {

@@ -1,6 +1,6 @@
-import { openBackend } from '../../examples/bad-day/backend.js'
-import { playDay } from '../../examples/bad-day/day.js'
-import { openFiles } from '../../examples/bad-day/pipeline.js'
+import { openBackend } from '../../examples/bad-day/backend.ts'
+import { playDay } from '../../examples/bad-day/day.ts'
+import { openFiles } from '../../examples/bad-day/pipeline.ts'
 
 /** Plays the bad day of the examples again and again, until `signal` aborts. */
 export async function playBadDays(store: string, signal: AbortSignal): Promise<void> {

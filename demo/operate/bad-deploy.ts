@@ -4,7 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Backend, consume, type Delivery, Queue } from 'millrace'
 import { Schedules } from 'millrace/workflow'
-import type { Ledger } from './ledger.js'
+import type { Ledger } from './ledger.ts'
 
 interface Label {
   readonly order: number

@@ -9,10 +9,10 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { sqliteBackend } from 'millrace/sqlite'
-import { serveStore } from '../../src/cli/serve.js'
-import { shellWord } from '../../src/contract/text/safe-text.js'
-import { playBadDays } from './bad-days.js'
-import { Shop } from './shop.js'
+import { serveStore } from '../../src/cli/serve.ts'
+import { shellWord } from '../../src/contract/text/safe-text.ts'
+import { playBadDays } from './bad-days.ts'
+import { Shop } from './shop.ts'
 
 const stop = new AbortController()
 // npm passes a Ctrl-C on, so the signal comes twice.

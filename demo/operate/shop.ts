@@ -5,8 +5,8 @@ import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Backend, consume, type Delivery, Queue, Topic } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import { playBadDeploy } from './bad-deploy.js'
-import { Ledger } from './ledger.js'
+import { playBadDeploy } from './bad-deploy.ts'
+import { Ledger } from './ledger.ts'
 
 interface Order {
   readonly order: number

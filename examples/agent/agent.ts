@@ -1,6 +1,6 @@
 /** An agent as a durable function. It asks the model, runs the tools in parallel, and books nothing without an approval. */
 import type { Run } from 'millrace/workflow'
-import { askModel, type ToolCall, useTool } from './model.js'
+import { askModel, type ToolCall, useTool } from './model.ts'
 
 const DAY = 86_400_000
 

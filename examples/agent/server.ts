@@ -7,7 +7,7 @@ import { csrf } from 'hono/csrf'
 import { runEvents } from 'millrace/http'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
-import { agent } from './agent.js'
+import { agent } from './agent.ts'
 
 const trips = new Workflow<string, string>('trip', {
   backend: sqliteBackend('agent.db'),

@@ -6,8 +6,8 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
-import type { Row } from './client.js'
-import type { TenantFile } from './pipeline.js'
+import type { Row } from './client.ts'
+import type { TenantFile } from './pipeline.ts'
 
 const EMBED_MS = 80
 const SAVE_MS = 10

@@ -1,9 +1,9 @@
 /** Plays the bad day: three files with troubles, then a small file each second for a minute, a deploy each 20 s, and an outage. */
 import { addAbortListener, once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { startApi } from './api.js'
-import { Fleet } from './fleet.js'
-import type { TenantFile } from './pipeline.js'
+import { startApi } from './api.ts'
+import { Fleet } from './fleet.ts'
+import type { TenantFile } from './pipeline.ts'
 
 export interface DayOptions {
   readonly store: string

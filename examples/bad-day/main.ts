@@ -1,7 +1,7 @@
 /** Plays the bad day on SQLite, or on the store that the argument names. It takes about two minutes. */
-import { openBackend } from './backend.js'
-import { playDay } from './day.js'
-import { openFiles } from './pipeline.js'
+import { openBackend } from './backend.ts'
+import { playDay } from './day.ts'
+import { openFiles } from './pipeline.ts'
 
 const [store = 'sqlite:bad-day.db'] = process.argv.slice(2)
 const backend = openBackend(store)

@@ -11,7 +11,7 @@ import {
   Queue,
   rateLimit,
 } from 'millrace'
-import { BadRow, type Client, type Row } from './client.js'
+import { BadRow, type Client, type Row } from './client.ts'
 
 /** Stands in for the path of an upload. Its message has the tenant as `key`. */
 export interface TenantFile {

@@ -1,8 +1,8 @@
 /** One worker process. It stops gracefully at SIGTERM, and when its parent dies. */
 import { runWorker } from 'millrace'
-import { openBackend } from './backend.js'
-import { Client } from './client.js'
-import { importFiles } from './pipeline.js'
+import { openBackend } from './backend.ts'
+import { Client } from './client.ts'
+import { importFiles } from './pipeline.ts'
 
 const orphaned = new AbortController()
 process.on('disconnect', () => orphaned.abort())

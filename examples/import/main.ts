@@ -4,8 +4,8 @@ import { parse, resolve } from 'node:path'
 import Database from 'better-sqlite3'
 import { Queue, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { toLine } from './csv.js'
-import { COLUMNS, type Customer, importCustomers, type Result, resultOf, type Upload } from './pipeline.js'
+import { toLine } from './csv.ts'
+import { COLUMNS, type Customer, importCustomers, type Result, resultOf, type Upload } from './pipeline.ts'
 
 const path = resolve(process.argv[2] ?? '')
 const file = statSync(path, { throwIfNoEntry: false })

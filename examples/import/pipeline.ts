@@ -13,7 +13,7 @@ import {
   pipe,
   type Queue,
 } from 'millrace'
-import { BadFile, findHeader, type Position, type Row, readRows } from './csv.js'
+import { BadFile, findHeader, type Position, type Row, readRows } from './csv.ts'
 
 export const COLUMNS = ['email', 'name', 'city'] as const
 

@@ -1,9 +1,9 @@
 /** Ingests 100 documents through an API that has a limit. Stop it or kill it, and run it again: it goes on. */
 import { drawReport, Queue, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { startApi } from './api.js'
-import { type Document, ingest } from './pipeline.js'
-import { SearchIndex } from './search-index.js'
+import { startApi } from './api.ts'
+import { type Document, ingest } from './pipeline.ts'
+import { SearchIndex } from './search-index.ts'
 
 const api = await startApi({ busyEach: 10 })
 const index = new SearchIndex('index.db')

@@ -12,7 +12,7 @@ import {
   RetryAfter,
   rateLimit,
 } from 'millrace'
-import type { Chunk, SearchIndex } from './search-index.js'
+import type { Chunk, SearchIndex } from './search-index.ts'
 
 export interface Document {
   readonly name: string

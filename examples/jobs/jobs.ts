@@ -14,7 +14,7 @@ import {
   runWorker,
   type Summary,
 } from 'millrace'
-import type { Rows } from './rows.js'
+import type { Rows } from './rows.ts'
 
 type Mail = { kind: 'mail'; row: number; to: string }
 type Report = { kind: 'report'; row: number; month: string }

@@ -8,8 +8,8 @@ import { InvalidOptionError, type PageState } from 'millrace'
 import { messageEvents } from 'millrace/http'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { addJob, listJobs, openJobs, runJobs, type Services } from './jobs.js'
-import { Rows } from './rows.js'
+import { addJob, listJobs, openJobs, runJobs, type Services } from './jobs.ts'
+import { Rows } from './rows.ts'
 
 const { PORT = 3000, MAIL_URL = 'http://127.0.0.1:4000/', SCENE_MS = 60_000, JOBS_REDIS_URL } = process.env
 

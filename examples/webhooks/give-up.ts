@@ -5,7 +5,7 @@
  * Each check is a message, so it outlasts a deploy, and only one process runs it.
  */
 import type { Delivery, Failure, Queue } from 'millrace'
-import { type Endpoint, type Endpoints, post } from './endpoints.js'
+import { type Endpoint, type Endpoints, post } from './endpoints.ts'
 
 const PINGS = 3
 const PING_TIMEOUT_MS = 5_000

@@ -4,10 +4,10 @@ import { serve } from '@hono/node-server'
 import { Redis } from 'ioredis'
 import { type Delivery, type Failure, Queue, RetryAfter } from 'millrace'
 import { redisBackend } from 'millrace/redis'
-import { Endpoints, post } from './endpoints.js'
-import { GiveUp } from './give-up.js'
-import { Liveness } from './liveness.js'
-import { routes } from './routes.js'
+import { Endpoints, post } from './endpoints.ts'
+import { GiveUp } from './give-up.ts'
+import { Liveness } from './liveness.ts'
+import { routes } from './routes.ts'
 
 const { REDIS_URL = 'redis://127.0.0.1:6379', PORT = 3000 } = process.env
 const { GIVE_UP_MS = 6 * 3_600_000, REPORT_MS = 5_000 } = process.env

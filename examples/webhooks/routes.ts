@@ -2,8 +2,8 @@
 import { Hono } from 'hono'
 import { csrf } from 'hono/csrf'
 import type { Queue } from 'millrace'
-import type { Endpoints } from './endpoints.js'
-import type { Liveness } from './liveness.js'
+import type { Endpoints } from './endpoints.ts'
+import type { Liveness } from './liveness.ts'
 
 export function routes(hooks: Queue<string>, endpoints: Endpoints, liveness: Liveness): Hono {
   return new Hono()

@@ -3,11 +3,11 @@
  */
 import { fileURLToPath } from 'node:url'
 import { createGenerator } from 'ts-json-schema-generator'
-import { ACTION_ROUTES, ACTIONS } from '../../src/http/actions.js'
-import type { Route } from '../../src/http/dashboard/route.js'
-import { ROUTES } from '../../src/http/dashboard/routes/table.js'
-import { VERSION } from '../../src/http/dashboard/version.js'
-import { STATUSES } from '../../src/http/errors.js'
+import { ACTION_ROUTES, ACTIONS } from '../../src/http/actions.ts'
+import type { Route } from '../../src/http/dashboard/route.ts'
+import { ROUTES } from '../../src/http/dashboard/routes/table.ts'
+import { VERSION } from '../../src/http/dashboard/version.ts'
+import { STATUSES } from '../../src/http/errors.ts'
 
 interface Schema {
   readonly $ref?: string

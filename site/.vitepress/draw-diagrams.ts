@@ -3,7 +3,7 @@
  * and not an SVG, so that a narrow screen shrinks the frames but not the letters. `theme/diagram.css` has the shapes.
  */
 import type { MarkdownRenderer } from 'vitepress'
-import { parseDiagram, type Row } from '../diagram.js'
+import { parseDiagram, type Row } from '../diagram.ts'
 
 /** A claim, a stop, or a name with the rest of its call. */
 const SHAPE = /\^-*!|\||(?:(\w)|\((\w+)\))(=*[=#/])?/g

@@ -1,6 +1,6 @@
 /** Rules for the Markdown renderer. They link the names in backticks, and the types in a signature, to the reference. */
 import type { MarkdownRenderer } from 'vitepress'
-import { addressOf, type Meanings, topicsOf } from '../names.js'
+import { addressOf, type Meanings, topicsOf } from '../names.ts'
 
 type Token = ReturnType<MarkdownRenderer['parse']>[number]
 

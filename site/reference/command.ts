@@ -1,7 +1,7 @@
 /** The command, from the `--help` of each subcommand. */
 import type { Command } from 'commander'
-import { programFor } from '../../src/cli/program.js'
-import { blocks, fence, heading, type ReferencePage } from '../page.js'
+import { programFor } from '../../src/cli/program.ts'
+import { blocks, fence, heading, type ReferencePage } from '../page.ts'
 
 /** So many characters fit into a block of code on the site. */
 const WIDTH = 80

@@ -11,8 +11,8 @@ import {
   type TypeParameterReflection,
   UnknownType,
 } from 'typedoc'
-import { blocks, code, fence, heading } from '../page.js'
-import { usualOptionsFirst } from './tiers.js'
+import { blocks, code, fence, heading } from '../page.ts'
+import { usualOptionsFirst } from './tiers.ts'
 
 /** The site links the types in a block of this language. */
 const SIGNATURE = 'ts signature'

@@ -7,10 +7,10 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { type Run, Workflow } from 'millrace/workflow'
 import { firstValueFrom, interval, timer } from 'rxjs'
-import type { WorkflowFinding } from '../../src/contract/monitoring/finding.js'
-import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { blocks, code, heading, type ReferencePage } from '../page.js'
-import { commentIn, parse } from './comments.js'
+import type { WorkflowFinding } from '../../src/contract/monitoring/finding.ts'
+import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.ts'
+import { blocks, code, heading, type ReferencePage } from '../page.ts'
+import { commentIn, parse } from './comments.ts'
 
 type Found = Pick<WorkflowFinding, 'sentence' | 'remedy'> & { readonly code: string }
 /** Works until the signal aborts. */

@@ -1,7 +1,7 @@
 /** The HTTP routes and their types, from the OpenAPI file. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { blocks, code, heading, type ReferencePage, ROOT, table } from '../page.js'
+import { blocks, code, heading, type ReferencePage, ROOT, table } from '../page.ts'
 
 interface Schema {
   readonly $ref?: string

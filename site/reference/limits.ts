@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import type ts from 'typescript'
-import { blocks, type ReferencePage, ROOT, table } from '../page.js'
-import { commentIn, parse } from './comments.js'
+import { blocks, type ReferencePage, ROOT, table } from '../page.ts'
+import { commentIn, parse } from './comments.ts'
 
 /** The name of a limit tells its unit. */
 const BYTES = { GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, bytes: 1 }

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { blocks, code, heading, type ReferencePage, ROOT } from '../page.js'
-import { commentIn, parse } from './comments.js'
+import { blocks, code, heading, type ReferencePage, ROOT } from '../page.ts'
+import { commentIn, parse } from './comments.ts'
 
 const CAUSES = 'src/engine/observe/causes'
 

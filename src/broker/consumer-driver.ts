@@ -1,8 +1,8 @@
 /**
  * The verbs that a consumer needs. The driver of a broker has no others.
  */
-import type { QueueDriver } from '../contract/driver/driver.js'
-import { UnsupportedError } from '../contract/errors/errors.js'
+import type { QueueDriver } from '../contract/driver/driver.ts'
+import { UnsupportedError } from '../contract/errors/errors.ts'
 
 export type ConsumerDriver = Pick<
   QueueDriver,

@@ -15,11 +15,11 @@
  *
  * @packageDocumentation
  */
-export type { Broker, BrokerMessage, DeliveryLimit, ReceiveTerms } from './broker.js'
-export type { NatsClient } from './jet-stream/client.js'
-export { type JetStreamOptions, jetStream } from './jet-stream/jet-stream.js'
-export type { RabbitMqClient } from './rabbit-mq/client.js'
-export { type RabbitMqOptions, rabbitMq } from './rabbit-mq/rabbit-mq.js'
-export { type BrokerSourceOptions, brokerSource } from './source.js'
-export type { SqsClient } from './sqs/client.js'
-export { type SqsOptions, sqs } from './sqs/sqs.js'
+export type { Broker, BrokerMessage, DeliveryLimit, ReceiveTerms } from './broker.ts'
+export type { NatsClient } from './jet-stream/client.ts'
+export { type JetStreamOptions, jetStream } from './jet-stream/jet-stream.ts'
+export type { RabbitMqClient } from './rabbit-mq/client.ts'
+export { type RabbitMqOptions, rabbitMq } from './rabbit-mq/rabbit-mq.ts'
+export { type BrokerSourceOptions, brokerSource } from './source.ts'
+export type { SqsClient } from './sqs/client.ts'
+export { type SqsOptions, sqs } from './sqs/sqs.ts'

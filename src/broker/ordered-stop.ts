@@ -4,9 +4,9 @@
  * A stop releases the waiting messages first, and the older ones in flight last. So all wait on the shelf until the flow is empty,
  * and then go to the broker, oldest first. The messages that the adapter still holds are the newest, and follow.
  */
-import type { Clock, Timer } from '../contract/runtime/clock.js'
-import { type Arrival, releaseInOrder } from './arrival.js'
-import type { Shelf } from './shelf.js'
+import type { Clock, Timer } from '../contract/runtime/clock.ts'
+import { type Arrival, releaseInOrder } from './arrival.ts'
+import type { Shelf } from './shelf.ts'
 
 /** A release waits so long for older messages. Otherwise a long drain would keep the waiting messages from other workers. */
 const GATHER_MS = 1_000

@@ -7,14 +7,14 @@
  * sources meanwhile. If a message on the shelf becomes due first, the receive goes on, and puts its own message there.
  */
 
-import type { ClaimRequest } from '../contract/driver/driver.js'
-import type { Warn } from '../contract/monitoring/warning-codes.js'
-import { type Clock, sleep, waitAtMost } from '../contract/runtime/clock.js'
-import { checkMessages } from './answers.js'
-import { Arrival } from './arrival.js'
-import type { Broker, BrokerMessage, ReceiveTerms } from './broker.js'
-import type { OrderedStop } from './ordered-stop.js'
-import type { Shelf } from './shelf.js'
+import type { ClaimRequest } from '../contract/driver/driver.ts'
+import type { Warn } from '../contract/monitoring/warning-codes.ts'
+import { type Clock, sleep, waitAtMost } from '../contract/runtime/clock.ts'
+import { checkMessages } from './answers.ts'
+import { Arrival } from './arrival.ts'
+import type { Broker, BrokerMessage, ReceiveTerms } from './broker.ts'
+import type { OrderedStop } from './ordered-stop.ts'
+import type { Shelf } from './shelf.ts'
 
 /** A stop awaits the receive, so the wait is short. */
 export const WAIT_MS = 1_000

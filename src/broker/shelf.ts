@@ -7,10 +7,10 @@
  *
  * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
  */
-import type { Clock, Timer } from '../contract/runtime/clock.js'
-import { type Arrival, releaseInOrder } from './arrival.js'
-import { KeyCooldowns } from './keys.js'
-import { Load } from './load.js'
+import type { Clock, Timer } from '../contract/runtime/clock.ts'
+import { type Arrival, releaseInOrder } from './arrival.ts'
+import { KeyCooldowns } from './keys.ts'
+import { Load } from './load.ts'
 
 /** The due messages then go back if they may, because their consumer is paused, and another one may be free. */
 const MAX_DUE_MS = 300_000

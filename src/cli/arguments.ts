@@ -4,10 +4,10 @@
  */
 
 import type { Command } from 'commander'
-import { escaped, shellWord, withoutSecrets } from '../contract/text/safe-text.js'
-import { storeOf } from '../sources/backend/store-url.js'
-import { MEMORY, URLS } from './store.js'
-import { readVariable } from './variables.js'
+import { escaped, shellWord, withoutSecrets } from '../contract/text/safe-text.ts'
+import { storeOf } from '../sources/backend/store-url.ts'
+import { MEMORY, URLS } from './store.ts'
+import { readVariable } from './variables.ts'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead'] as const
 export const YES = ['-y, --yes', 'skip the confirmation; required without a terminal'] as const

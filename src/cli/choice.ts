@@ -2,10 +2,10 @@
  * The flags by which `dead`, `retries` and `retry --all` choose messages.
  */
 import type { Command } from 'commander'
-import { printable } from '../contract/text/safe-text.js'
-import type { Grouping } from '../diagnosis/error-groups.js'
-import { type Choice, lineOf } from '../diagnosis/matching.js'
-import { flagsOf } from './output.js'
+import { printable } from '../contract/text/safe-text.ts'
+import type { Grouping } from '../diagnosis/error-groups.ts'
+import { type Choice, lineOf } from '../diagnosis/matching.ts'
+import { flagsOf } from './output.ts'
 
 /** Masks passwords first, because a URL with a `#` for its port does not look like one. */
 export const IN_TERMINAL: Grouping = { maxGroups: 1_000, show: (reason) => printable(lineOf(reason)) }

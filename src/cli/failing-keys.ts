@@ -1,10 +1,10 @@
 /**
  * The table of a queue's failing keys in `status`.
  */
-import { printable, shellWord } from '../contract/text/safe-text.js'
-import type { Details } from '../diagnosis/evidence.js'
-import { ago, describeKeyList } from '../diagnosis/words.js'
-import { commandLine, table } from './output.js'
+import { printable, shellWord } from '../contract/text/safe-text.ts'
+import type { Details } from '../diagnosis/evidence.ts'
+import { ago, describeKeyList } from '../diagnosis/words.ts'
+import { commandLine, table } from './output.ts'
 
 /** The rows are indented, because scripts find the row of a queue by its first word. */
 export function failingKeysText(

@@ -2,13 +2,13 @@
  * Prints finished messages and logs, for `peek` and `why`, and has the subcommand `rerun`.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../contract/text/safe-text.js'
-import { ago } from '../diagnosis/words.js'
-import type { FinishedFilter, FinishedMessage, LogLine, Queue } from '../index.js'
-import { queueVerb } from './arguments.js'
-import { cut, jsonOf, type OutputOptions, print, printListing } from './output.js'
-import { type OpenedQueue, onQueue } from './store.js'
-import { wholeNumber } from './values.js'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { ago } from '../diagnosis/words.ts'
+import type { FinishedFilter, FinishedMessage, LogLine, Queue } from '../index.ts'
+import { queueVerb } from './arguments.ts'
+import { cut, jsonOf, type OutputOptions, print, printListing } from './output.ts'
+import { type OpenedQueue, onQueue } from './store.ts'
+import { wholeNumber } from './values.ts'
 
 const HEAD = ['NUMBER', 'ID', 'STATE', 'ATTEMPTS', 'ENDED', 'KEY', 'PAYLOAD', 'RESULT']
 

@@ -1,10 +1,10 @@
 /**
  * Shows one dead letter in the same lines, whether its queue keeps it or has routed it.
  */
-import { printable, shellWord } from '../contract/text/safe-text.js'
-import type { DeadLetter } from '../index.js'
-import { linesOfLog } from './history.js'
-import { jsonOf } from './output.js'
+import { printable, shellWord } from '../contract/text/safe-text.ts'
+import type { DeadLetter } from '../index.ts'
+import { linesOfLog } from './history.ts'
+import { jsonOf } from './output.ts'
 
 export interface LetterDetails
   extends Pick<DeadLetter<unknown>, 'payload' | 'attempts' | 'errors' | 'headers' | 'log'> {

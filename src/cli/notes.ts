@@ -2,7 +2,7 @@
  * The text at the end of `--help`: the behaviour that the line of a subcommand or of an option has no room for.
  */
 import type { Command } from 'commander'
-import { MEMORY } from './store.js'
+import { MEMORY } from './store.ts'
 
 const OF_ALL = `A group of a topic is the queue @topic/TOPIC/GROUP. If a queue and a workflow
 have one name, @workflow/NAME means the workflow. Write -- before an id that is

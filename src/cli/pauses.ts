@@ -1,11 +1,11 @@
 /**
  * Warns that a pause holds back the messages which a subcommand has just made ready.
  */
-import { printable, shellWord } from '../contract/text/safe-text.js'
-import { onDriver } from '../diagnosis/open.js'
-import { readPausedKeys } from '../diagnosis/paused-keys.js'
-import { commandLine } from './output.js'
-import type { OpenedQueue } from './store.js'
+import { printable, shellWord } from '../contract/text/safe-text.ts'
+import { onDriver } from '../diagnosis/open.ts'
+import { readPausedKeys } from '../diagnosis/paused-keys.ts'
+import { commandLine } from './output.ts'
+import type { OpenedQueue } from './store.ts'
 
 /** Resolves to a line to append, or to `''`. With `key`, only the pause of that key counts. */
 export async function describePauses(opened: OpenedQueue, url: string, key?: string): Promise<string> {

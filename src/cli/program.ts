@@ -1,28 +1,28 @@
 import { readFileSync } from 'node:fs'
 import { Command } from 'commander'
-import { refuseEmpty, safeError, sorted, verb, warnOfRepeats, YES } from './arguments.js'
-import { addRerun } from './history.js'
-import { addNotes } from './notes.js'
-import { onBackend } from './store.js'
-import { addConfigure } from './verbs/configure.js'
-import { addCopy } from './verbs/copy.js'
-import { addDead } from './verbs/dead.js'
-import { addDelete } from './verbs/delete.js'
-import { addEnqueue } from './verbs/enqueue.js'
-import { addKeyLimits } from './verbs/key-limits.js'
-import { addLimit } from './verbs/limit.js'
-import { addPeek } from './verbs/peek.js'
-import { addPurge } from './verbs/purge.js'
-import { addRemove } from './verbs/remove.js'
-import { addRetries } from './verbs/retries.js'
-import { addRetry } from './verbs/retry.js'
-import { addFailed, addRuns, addSendAndPost } from './verbs/runs.js'
-import { addSchedules } from './verbs/schedules.js'
-import { addServe } from './verbs/serve.js'
-import { addStatus } from './verbs/status.js'
-import { addCancel, addPauseAndResume } from './verbs/steer.js'
-import { addTimeline } from './verbs/timeline.js'
-import { addWhy } from './verbs/why.js'
+import { refuseEmpty, safeError, sorted, verb, warnOfRepeats, YES } from './arguments.ts'
+import { addRerun } from './history.ts'
+import { addNotes } from './notes.ts'
+import { onBackend } from './store.ts'
+import { addConfigure } from './verbs/configure.ts'
+import { addCopy } from './verbs/copy.ts'
+import { addDead } from './verbs/dead.ts'
+import { addDelete } from './verbs/delete.ts'
+import { addEnqueue } from './verbs/enqueue.ts'
+import { addKeyLimits } from './verbs/key-limits.ts'
+import { addLimit } from './verbs/limit.ts'
+import { addPeek } from './verbs/peek.ts'
+import { addPurge } from './verbs/purge.ts'
+import { addRemove } from './verbs/remove.ts'
+import { addRetries } from './verbs/retries.ts'
+import { addRetry } from './verbs/retry.ts'
+import { addFailed, addRuns, addSendAndPost } from './verbs/runs.ts'
+import { addSchedules } from './verbs/schedules.ts'
+import { addServe } from './verbs/serve.ts'
+import { addStatus } from './verbs/status.ts'
+import { addCancel, addPauseAndResume } from './verbs/steer.ts'
+import { addTimeline } from './verbs/timeline.ts'
+import { addWhy } from './verbs/why.ts'
 
 /** In the order of the help. */
 const VERBS = [
@@ -81,7 +81,7 @@ function addUpgrade(program: Command): void {
   verb(program, 'upgrade', 'convert a store of Millrace 0.1.0')
     .option(...YES)
     .action(async (url, options) => {
-      const { upgradeStore } = await import('./upgrade.js')
+      const { upgradeStore } = await import('./upgrade.ts')
       await onBackend(url, (backend, signal) => upgradeStore(backend, { ...options, signal }))
     })
 }

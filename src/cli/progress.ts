@@ -1,4 +1,4 @@
-import { CLEAR_LINE } from './output.js'
+import { CLEAR_LINE } from './output.ts'
 
 /**
  * The progress of a long subcommand, on the error stream. Rewrites one line at a terminal. Writes a line for each tenth into

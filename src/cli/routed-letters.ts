@@ -1,20 +1,20 @@
 /**
  * Describes routed letters: those that have left a queue, and those that the queue holds.
  */
-import { shellWord } from '../contract/text/safe-text.js'
-import { payloadWarnings } from '../diagnosis/dead/advice.js'
-import { asDeadLetter, beginsWithLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
-import type { LettersOfHome } from '../diagnosis/dead/groups.js'
-import type { LetterState } from '../diagnosis/dead/routed.js'
-import type { Choice } from '../diagnosis/matching.js'
-import { exists, readable } from '../diagnosis/open.js'
-import { ago } from '../diagnosis/words.js'
-import type { Queue } from '../index.js'
-import { groupByHolder } from '../steering/routed-letters.js'
-import { flagsOfChoice, IN_TERMINAL } from './choice.js'
-import { describeLetter } from './letter.js'
-import { commandLine, flagsOf, table } from './output.js'
-import type { OpenedQueue } from './store.js'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { payloadWarnings } from '../diagnosis/dead/advice.ts'
+import { asDeadLetter, beginsWithLetters, type HeldLetter } from '../diagnosis/dead/follow.ts'
+import type { LettersOfHome } from '../diagnosis/dead/groups.ts'
+import type { LetterState } from '../diagnosis/dead/routed.ts'
+import type { Choice } from '../diagnosis/matching.ts'
+import { exists, readable } from '../diagnosis/open.ts'
+import { ago } from '../diagnosis/words.ts'
+import type { Queue } from '../index.ts'
+import { groupByHolder } from '../steering/routed-letters.ts'
+import { flagsOfChoice, IN_TERMINAL } from './choice.ts'
+import { describeLetter } from './letter.ts'
+import { commandLine, flagsOf, table } from './output.ts'
+import type { OpenedQueue } from './store.ts'
 
 const GROUPING = { ...IN_TERMINAL, maxGroups: 100 }
 

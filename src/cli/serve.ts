@@ -4,14 +4,14 @@
 
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
-import { printable, shellWord } from '../contract/text/safe-text.js'
-import { OutageProbe } from '../http/dashboard/monitor/outage-probe.js'
-import { type DashboardAccess, dashboard } from '../http/index.js'
-import { listen } from '../http/transport/listen.js'
-import { type Backend, MillraceError } from '../index.js'
-import { unwrapped } from '../sources/backend/store-url.js'
-import { type OutputOptions, print } from './output.js'
-import { readVariable } from './variables.js'
+import { printable, shellWord } from '../contract/text/safe-text.ts'
+import { OutageProbe } from '../http/dashboard/monitor/outage-probe.ts'
+import { type DashboardAccess, dashboard } from '../http/index.ts'
+import { listen } from '../http/transport/listen.ts'
+import { type Backend, MillraceError } from '../index.ts'
+import { unwrapped } from '../sources/backend/store-url.ts'
+import { type OutputOptions, print } from './output.ts'
+import { readVariable } from './variables.ts'
 
 const MIN_KEY_LENGTH = 8
 

@@ -1,10 +1,10 @@
-import { shellWord } from '../contract/text/safe-text.js'
-import type { Backend } from '../index.js'
-import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.js'
-import { isConfirmed } from './confirm.js'
-import { type OutputOptions, print, table } from './output.js'
-import { ProgressLine } from './progress.js'
-import { URLS } from './store.js'
+import { shellWord } from '../contract/text/safe-text.ts'
+import type { Backend } from '../index.ts'
+import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.ts'
+import { isConfirmed } from './confirm.ts'
+import { type OutputOptions, print, table } from './output.ts'
+import { ProgressLine } from './progress.ts'
+import { URLS } from './store.ts'
 
 const INTERRUPTED = '\nInterrupted. Nothing is lost. Run the upgrade again: it counts and converts what is left.\n'
 

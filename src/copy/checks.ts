@@ -1,12 +1,12 @@
 /**
  * The checks that come before a copy marks its target. Each throws an error that says what to do.
  */
-import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.js'
-import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/reserved/names.js'
-import { shellWord } from '../contract/text/safe-text.js'
-import { Comparison, describe, type OnPage } from './comparing.js'
-import { isMarked, isSameStore } from './mark.js'
-import type { Queues, Side } from './side.js'
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.ts'
+import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/reserved/names.ts'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { Comparison, describe, type OnPage } from './comparing.ts'
+import { isMarked, isSameStore } from './mark.ts'
+import type { Queues, Side } from './side.ts'
 
 /** In the queue of a workflow, no lease of a step is due so late. */
 const FAR_MS = 365 * 86_400_000

@@ -6,12 +6,12 @@
  */
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { ExportedMessage } from '../contract/driver/driver.js'
-import { followedId, isRequest } from '../contract/reserved/names.js'
-import { freesId, TTL_RAN_OUT } from '../contract/settings/expiry.js'
-import { shellWord } from '../contract/text/safe-text.js'
-import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.js'
-import type { Side } from './side.js'
+import type { ExportedMessage } from '../contract/driver/driver.ts'
+import { followedId, isRequest } from '../contract/reserved/names.ts'
+import { freesId, TTL_RAN_OUT } from '../contract/settings/expiry.ts'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.ts'
+import type { Side } from './side.ts'
 
 /** Redis spreads the messages of one millisecond over the next ones, and a store's time is known only up to a round trip. */
 const TOLERANCE_MS = 1_000

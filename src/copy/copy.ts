@@ -14,16 +14,16 @@
  *   comparing.ts  compares the messages of both sides
  */
 
-import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.js'
-import { COPY_MARK } from '../contract/reserved/copy-mark.js'
-import { REPORTS, topicOf } from '../contract/reserved/names.js'
-import { shellWord } from '../contract/text/safe-text.js'
-import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.js'
-import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.js'
-import { copyKeyLimits, haveSameKeyLimits } from './key-limits.js'
-import { clearMark, setMark } from './mark.js'
-import { copySettings, duringCopy, haveSamePauses, haveSameSettings } from './settings.js'
-import { onSide, type Queues, type Side } from './side.js'
+import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.ts'
+import { COPY_MARK } from '../contract/reserved/copy-mark.ts'
+import { REPORTS, topicOf } from '../contract/reserved/names.ts'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { checkSecondStore, checkSource, checkStores, checkTarget } from './checks.ts'
+import { Comparison, describe, type OnPage, withoutPromoted } from './comparing.ts'
+import { copyKeyLimits, haveSameKeyLimits } from './key-limits.ts'
+import { clearMark, setMark } from './mark.ts'
+import { copySettings, duringCopy, haveSamePauses, haveSameSettings } from './settings.ts'
+import { onSide, type Queues, type Side } from './side.ts'
 
 export interface CopyProgress {
   readonly phase: 'checked' | 'copied' | 'compared'

@@ -2,9 +2,9 @@
  * Copies and compares the limits of single keys, a page at a time.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.js'
-import { pages } from '../queue/paging.js'
-import type { Side } from './side.js'
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.ts'
+import { pages } from '../queue/paging.ts'
+import type { Side } from './side.ts'
 
 /** The target may have limits of an earlier start, or of its own. Those make way, as its settings and pauses do. */
 export async function copyKeyLimits(from: Side, to: Side): Promise<void> {

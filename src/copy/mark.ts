@@ -6,10 +6,10 @@
  * The probe is the mark's queue without its pause. It means nothing to a reader, because a kill can leave it in the source.
  */
 
-import type { Backend } from '../contract/driver/driver.js'
-import { COPY_MARK } from '../contract/reserved/copy-mark.js'
-import { newSecret } from '../contract/runtime/secret.js'
-import { onSide } from './side.js'
+import type { Backend } from '../contract/driver/driver.ts'
+import { COPY_MARK } from '../contract/reserved/copy-mark.ts'
+import { newSecret } from '../contract/runtime/secret.ts'
+import { onSide } from './side.ts'
 
 export async function isMarked(backend: Backend): Promise<boolean> {
   return (await onSide(backend, COPY_MARK, (side) => side.read())).paused

@@ -2,9 +2,9 @@
  * Gives a queue of the target the settings and the pauses of the source.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { ExportedQueue, SharedSettings } from '../contract/driver/driver.js'
-import { withDefaults } from '../contract/settings/retries.js'
-import type { Side } from './side.js'
+import type { ExportedQueue, SharedSettings } from '../contract/driver/driver.ts'
+import { withDefaults } from '../contract/settings/retries.ts'
+import type { Side } from './side.ts'
 
 type Settings = Partial<SharedSettings>
 

@@ -8,9 +8,9 @@ import {
   type ExportedMessage,
   type ExportedQueue,
   type ExportedState,
-} from '../contract/driver/driver.js'
-import { openDriver, requireVerb, type WholeDriver } from '../contract/driver/whole-driver.js'
-import { BackendUnavailableError } from '../contract/errors/errors.js'
+} from '../contract/driver/driver.ts'
+import { openDriver, requireVerb, type WholeDriver } from '../contract/driver/whole-driver.ts'
+import { BackendUnavailableError } from '../contract/errors/errors.ts'
 
 /** The queues of a store as they were at one moment, by their names. A topic stands before its groups. */
 export type Queues = ReadonlyMap<string, ExportedQueue>

@@ -2,7 +2,7 @@
  * Joins the findings of one cause into one banner, for the command and the dashboard. Programs and metrics get each finding, because
  * an alert may wait for any code. The dashboard's page uses this file, so it imports only types.
  */
-import type { Finding } from '../contract/monitoring/finding.js'
+import type { Finding } from '../contract/monitoring/finding.ts'
 
 type Shown = Pick<Finding, 'severity' | 'sentence' | 'partOf'> & { readonly code: string }
 

@@ -1,18 +1,18 @@
 /**
  * Finds the closures of `run.do` that keep failing, or that seem to hang. Each finding reads the end of one run's history.
  */
-import type { WorkflowFinding } from '../contract/monitoring/finding.js'
-import { describeName } from '../contract/text/safe-text.js'
-import type { ListedRun } from '../workflow/listing/list-reader.js'
-import { QUIET_MS } from '../workflow/reading/step-troubles.js'
-import type { Records } from '../workflow/records.js'
-import { type HistoryEvent, readParts } from '../workflow/stored/events.js'
-import { Ids } from '../workflow/stored/record.js'
-import { postponementOf, type Step } from '../workflow/stored/step.js'
-import { headlineOf } from './errors.js'
-import { FEW } from './rules/facts.js'
-import { byStart, othersOf, type RunSample } from './run-samples.js'
-import { age, count } from './words.js'
+import type { WorkflowFinding } from '../contract/monitoring/finding.ts'
+import { describeName } from '../contract/text/safe-text.ts'
+import type { ListedRun } from '../workflow/listing/list-reader.ts'
+import { QUIET_MS } from '../workflow/reading/step-troubles.ts'
+import type { Records } from '../workflow/records.ts'
+import { type HistoryEvent, readParts } from '../workflow/stored/events.ts'
+import { Ids } from '../workflow/stored/record.ts'
+import { postponementOf, type Step } from '../workflow/stored/step.ts'
+import { headlineOf } from './errors.ts'
+import { FEW } from './rules/facts.ts'
+import { byStart, othersOf, type RunSample } from './run-samples.ts'
+import { age, count } from './words.ts'
 
 /** The last failure of a step may stand before the start of its next attempt, and before the events of other steps. */
 const LAST_PARTS = 4

@@ -1,8 +1,8 @@
 /**
  * Counts failed messages by their errors: dead letters by the time of their death, and retries by the time at which they are due.
  */
-import { groupOf } from './errors.js'
-import { lineOf } from './matching.js'
+import { groupOf } from './errors.ts'
+import { lineOf } from './matching.ts'
 
 /** The messages whose errors differ only in numbers and ids. */
 export interface ErrorGroup<Sample> {

@@ -2,10 +2,10 @@
  * Lists the keys whose messages wait out an outage. Under `perKey`, the store has a record of each. Elsewhere, the logs of the few messages
  * that a diagnosis reads must do.
  */
-import type { QueueStats } from '../contract/driver/driver.js'
-import type { WholeDriver } from '../contract/driver/whole-driver.js'
-import { headlineOf } from './errors.js'
-import type { OutageWait } from './outage.js'
+import type { QueueStats } from '../contract/driver/driver.ts'
+import type { WholeDriver } from '../contract/driver/whole-driver.ts'
+import { headlineOf } from './errors.ts'
+import type { OutageWait } from './outage.ts'
 
 /** The number of failing keys that `status` and the dashboard list. @limit A queue */
 const MAX_FAILING_KEYS = 20

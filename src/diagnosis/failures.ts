@@ -1,11 +1,11 @@
 /**
  * Sums up a sample of failed messages: their number, their most frequent error and their most frequent key.
  */
-import type { StoredMessage } from '../contract/driver/driver.js'
-import { looksLikeOutage } from '../engine/recovery/symptoms/stored-errors.js'
-import { outageOf } from '../engine/store/stored-wait.js'
-import { groupOf, headlineOf } from './errors.js'
-import { MINUTE_MS } from './words.js'
+import type { StoredMessage } from '../contract/driver/driver.ts'
+import { looksLikeOutage } from '../engine/recovery/symptoms/stored-errors.ts'
+import { outageOf } from '../engine/store/stored-wait.ts'
+import { groupOf, headlineOf } from './errors.ts'
+import { MINUTE_MS } from './words.ts'
 
 /** The newest dead letters, the next retries, or the first routed letters. */
 export interface Failures {

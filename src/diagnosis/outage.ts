@@ -4,15 +4,15 @@
  * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
  */
 
-import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver/driver.js'
-import { FIX_THE_BUG } from '../contract/errors/bugs.js'
-import type { Remedy } from '../contract/monitoring/finding.js'
-import { describeName, stepTitle } from '../contract/text/safe-text.js'
-import { looksLikeBug } from '../engine/recovery/symptoms/stored-errors.js'
-import { outageOf, type StoredOutage } from '../engine/store/stored-wait.js'
-import { groupOf, headlineOf } from './errors.js'
-import { seenOf } from './seen.js'
-import { age } from './words.js'
+import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver/driver.ts'
+import { FIX_THE_BUG } from '../contract/errors/bugs.ts'
+import type { Remedy } from '../contract/monitoring/finding.ts'
+import { describeName, stepTitle } from '../contract/text/safe-text.ts'
+import { looksLikeBug } from '../engine/recovery/symptoms/stored-errors.ts'
+import { outageOf, type StoredOutage } from '../engine/store/stored-wait.ts'
+import { groupOf, headlineOf } from './errors.ts'
+import { seenOf } from './seen.ts'
+import { age } from './words.ts'
 
 /** The first place has the surest remedy: a delayed message can make no probe while its queue cools down, or while all lanes wait. */
 const PLACES = ['cooldown', 'lane', 'delay', 'call'] as const

@@ -1,10 +1,10 @@
 /**
  * Says how far the parts of a message are. The command, the dashboard and the findings show the same words.
  */
-import type { StoredMessage } from '../contract/driver/driver.js'
-import { partsIn } from '../engine/store/stored-cursor.js'
-import { partsProgressIn } from '../engine/store/stored-wait.js'
-import { amount, count } from './words.js'
+import type { StoredMessage } from '../contract/driver/driver.ts'
+import { partsIn } from '../engine/store/stored-cursor.ts'
+import { partsProgressIn } from '../engine/store/stored-wait.ts'
+import { amount, count } from './words.ts'
 
 /** `8,000 parts done, 3 set aside`. A resumable split counts across attempts, and any other split only while it is claimed. */
 export function describeParts({ progress, cursor }: Pick<StoredMessage, 'progress' | 'cursor'>): string | undefined {

@@ -1,13 +1,13 @@
 /**
  * Reads the samples of runs for the diagnosis of a workflow. Each sample has a bound, and says whether it is whole.
  */
-import { type ListedRun, ListReader, runsIn } from '../workflow/listing/list-reader.js'
-import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/listing/run-index.js'
-import { runsWithMarker } from '../workflow/listing/unindexed.js'
-import type { Records } from '../workflow/records.js'
-import { MAX_CHECK_DELAY_MS } from '../workflow/steps/checks.js'
-import { INDEXED_MARKER_MS, UNINDEXED_MARKER_MS } from '../workflow/stored/record.js'
-import { amount, MINUTE_MS } from './words.js'
+import { type ListedRun, ListReader, runsIn } from '../workflow/listing/list-reader.ts'
+import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/listing/run-index.ts'
+import { runsWithMarker } from '../workflow/listing/unindexed.ts'
+import type { Records } from '../workflow/records.ts'
+import { MAX_CHECK_DELAY_MS } from '../workflow/steps/checks.ts'
+import { INDEXED_MARKER_MS, UNINDEXED_MARKER_MS } from '../workflow/stored/record.ts'
+import { amount, MINUTE_MS } from './words.ts'
 
 const MAX_SAMPLED_RUNS = 50
 const MAX_SAMPLED_MESSAGES = 80

@@ -1,8 +1,8 @@
 /**
  * Names the state in which a user has seen a message or a pause. The dashboard's page uses this file, so it imports only types.
  */
-import type { ExpectedState, QueueStats } from '../contract/driver/driver.js'
-import type { RemedyAction } from '../contract/monitoring/finding.js'
+import type { ExpectedState, QueueStats } from '../contract/driver/driver.ts'
+import type { RemedyAction } from '../contract/monitoring/finding.ts'
 
 type Shown = { readonly state: string } & Partial<
   Readonly<Record<'dueAt' | 'claimedAt' | 'deadAt' | 'endedAt', number>>

@@ -1,8 +1,8 @@
 /**
  * Makes rates of samples.
  */
-import type { QueueStats } from '../contract/driver/driver.js'
-import type { Sample } from './evidence.js'
+import type { QueueStats } from '../contract/driver/driver.ts'
+import type { Sample } from './evidence.ts'
 
 /** A diagnosis looks back so far. A longer time would show a trouble long after its end. */
 const WINDOW_MS = 20_000

@@ -2,11 +2,11 @@
  * The one way in which a diagnosis says that it has not read enough. Each face calls a queue or a workflow healthy only if it has no
  * finding. So a read that fails, or that stops at its bound, must give this finding, and never an empty result.
  */
-import { BackendUnavailableError } from '../contract/errors/errors.js'
-import type { Finding } from '../contract/monitoring/finding.js'
-import { printable } from '../contract/text/safe-text.js'
-import { describeReason } from '../engine/observe/causes/describe.js'
-import { headlineOf } from './errors.js'
+import { BackendUnavailableError } from '../contract/errors/errors.ts'
+import type { Finding } from '../contract/monitoring/finding.ts'
+import { printable } from '../contract/text/safe-text.ts'
+import { describeReason } from '../engine/observe/causes/describe.ts'
+import { headlineOf } from './errors.ts'
 
 export type Unchecked = Pick<Finding, 'severity' | 'sentence' | 'remedy'> & { readonly code: 'unchecked' }
 

@@ -3,9 +3,9 @@
  *
  * Only new messages count. A quicker worker may win all of those, and leave only the probes of failing keys to a healthy one.
  */
-import type { StepDetails, StepReport } from '../contract/monitoring/report.js'
-import { onlyFails } from '../engine/reports/health.js'
-import type { WorkerState } from '../engine/reports/worker-state.js'
+import type { StepDetails, StepReport } from '../contract/monitoring/report.ts'
+import { onlyFails } from '../engine/reports/health.ts'
+import type { WorkerState } from '../engine/reports/worker-state.ts'
 
 /** Workers notice the start and the end of an outage at different reports. */
 const MIN_OVERLAP_MS = 10_000

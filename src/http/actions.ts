@@ -1,21 +1,21 @@
 /**
  * The actions of clients. Each names its method, its arguments and its work.
  */
-import { boolean, integer, name, oneOf } from '../contract/validation/check-options.js'
-import { enqueueOptions } from '../contract/validation/known-options.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { checkPushBatch, pushBatch } from './batch/push.js'
-import { receiveBatch } from './batch/receive.js'
-import { forEachClaim } from './batch/settle.js'
-import { ack, extend, fail, receive, release, requireClaimed } from './claims.js'
-import type { Context, HttpCall } from './http-call.js'
-import { anyJson, type Batch, base64, type Signature, text } from './input/arguments.js'
-import { MAX_BATCH_MESSAGES } from './input/json.js'
-import type { HttpAction } from './options.js'
-import { checkPush, instant, push } from './push.js'
-import { deadLetters, explain, outcome, peek, STATES } from './reads.js'
-import { openForStream, stream } from './stream.js'
-import { decodeToken } from './wire.js'
+import { boolean, integer, name, oneOf } from '../contract/validation/check-options.ts'
+import { enqueueOptions } from '../contract/validation/known-options.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { checkPushBatch, pushBatch } from './batch/push.ts'
+import { receiveBatch } from './batch/receive.ts'
+import { forEachClaim } from './batch/settle.ts'
+import { ack, extend, fail, receive, release, requireClaimed } from './claims.ts'
+import type { Context, HttpCall } from './http-call.ts'
+import { anyJson, type Batch, base64, type Signature, text } from './input/arguments.ts'
+import { MAX_BATCH_MESSAGES } from './input/json.ts'
+import type { HttpAction } from './options.ts'
+import { checkPush, instant, push } from './push.ts'
+import { deadLetters, explain, outcome, peek, STATES } from './reads.ts'
+import { openForStream, stream } from './stream.ts'
+import { decodeToken } from './wire.ts'
 
 interface Action extends Signature {
   /** The request counts towards `maxWaiters`. */

@@ -26,14 +26,14 @@
  *   errors.ts            errors as clients and logs see them
  *   dashboard/           `dashboard()`: all queues of a store, and the dashboard. Read dashboard.ts first
  */
-export { dashboard } from './dashboard/dashboard.js'
+export { dashboard } from './dashboard/dashboard.ts'
 export type {
   Dashboard,
   DashboardAccess,
   DashboardAction,
   DashboardOptions,
-} from './dashboard/options.js'
-export { type MessageEventsOptions, messageEvents } from './message-events.js'
-export type { HttpAccess, HttpAction, HttpOptions, HttpServer, Served } from './options.js'
-export { type RunEventsOptions, runEvents } from './run-events.js'
-export { serve } from './server.js'
+} from './dashboard/options.ts'
+export { type MessageEventsOptions, messageEvents } from './message-events.ts'
+export type { HttpAccess, HttpAction, HttpOptions, HttpServer, Served } from './options.ts'
+export { type RunEventsOptions, runEvents } from './run-events.ts'
+export { serve } from './server.ts'

@@ -1,8 +1,8 @@
 /**
  * The public types of the HTTP server. They name no type of hono or of Node, so a program compiles without them.
  */
-import type { Queue } from '../queue.js'
-import type { Topic } from '../topic.js'
+import type { Queue } from '../queue.ts'
+import type { Topic } from '../topic.ts'
 
 /** A `Queue` or a `Topic`, whatever the type of its payloads. */
 export type Served = Pick<Queue, 'name' | 'stats'> | Pick<Topic, 'name' | 'groups'>

@@ -2,15 +2,15 @@
  * Finds the queues, topics and groups that clients name. Clients choose the names, so each collection here has a bound.
  */
 import { unescape as percentDecode } from 'node:querystring'
-import { fromOtherCopy } from '../contract/errors/error-base.js'
-import { describeValue, InvalidOptionError } from '../contract/errors/errors.js'
-import { isReserved } from '../contract/reserved/names.js'
-import { name as nameRule, type Rule } from '../contract/validation/check-options.js'
-import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { Queue } from '../queue.js'
-import { Topic } from '../topic.js'
-import { Refusal } from './errors.js'
-import type { HttpOptions } from './options.js'
+import { fromOtherCopy } from '../contract/errors/error-base.ts'
+import { describeValue, InvalidOptionError } from '../contract/errors/errors.ts'
+import { isReserved } from '../contract/reserved/names.ts'
+import { name as nameRule, type Rule } from '../contract/validation/check-options.ts'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.ts'
+import { Queue } from '../queue.ts'
+import { Topic } from '../topic.ts'
+import { Refusal } from './errors.ts'
+import type { HttpOptions } from './options.ts'
 
 /** A group's queue object needs no `close()`, so the server can forget the oldest. */
 const MAX_KEPT_GROUPS = 1_000

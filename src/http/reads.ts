@@ -3,17 +3,17 @@
  *
  * A listing of large payloads does not fit into memory. So it reads a few messages, and writes them before it reads more.
  */
-import { storedJson, stringify } from '../contract/codecs/codec.js'
-import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver/driver.js'
-import { withoutQuotes } from '../contract/text/hidden-quotes.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { CALL_BOUND_MS } from '../engine/store/store-call.js'
-import { decodeResult } from '../engine/store/stored-result.js'
-import { outcomeOf } from '../queue/outcome.js'
-import { OutcomeWatch } from '../queue/outcome-watch.js'
-import { PAGE_BYTES, pages, safePageSize } from '../queue/paging.js'
-import type { Context } from './http-call.js'
-import { showMessage } from './wire.js'
+import { storedJson, stringify } from '../contract/codecs/codec.ts'
+import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver/driver.ts'
+import { withoutQuotes } from '../contract/text/hidden-quotes.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { CALL_BOUND_MS } from '../engine/store/store-call.ts'
+import { decodeResult } from '../engine/store/stored-result.ts'
+import { outcomeOf } from '../queue/outcome.ts'
+import { OutcomeWatch } from '../queue/outcome-watch.ts'
+import { PAGE_BYTES, pages, safePageSize } from '../queue/paging.ts'
+import type { Context } from './http-call.ts'
+import { showMessage } from './wire.ts'
 
 const DEFAULT_LIMIT = 20
 export const STATES = ['ready', 'delayed', 'claimed'] as const

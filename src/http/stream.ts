@@ -4,15 +4,15 @@
  * It claims one message at a time, and only when the socket has taken the last one. So a slow client fills no buffer here.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Claim } from '../contract/driver/driver.js'
-import { BackendUnavailableError, ClosedError } from '../contract/errors/errors.js'
-import type { SourceEvent } from '../contract/monitoring/events.js'
-import { consumerOptions } from '../engine/claim/context.js'
-import { Consumer } from '../engine/source/consumer.js'
-import { type Delivered, deliverNext } from './claims.js'
-import { describeSafely } from './errors.js'
-import { type Context, formatEvent, type HttpCall } from './http-call.js'
-import { encodeToken, showDelivery } from './wire.js'
+import type { Claim } from '../contract/driver/driver.ts'
+import { BackendUnavailableError, ClosedError } from '../contract/errors/errors.ts'
+import type { SourceEvent } from '../contract/monitoring/events.ts'
+import { consumerOptions } from '../engine/claim/context.ts'
+import { Consumer } from '../engine/source/consumer.ts'
+import { type Delivered, deliverNext } from './claims.ts'
+import { describeSafely } from './errors.ts'
+import { type Context, formatEvent, type HttpCall } from './http-call.ts'
+import { encodeToken, showDelivery } from './wire.ts'
 
 /** The pause before a stream reads whether a claim is still live. It doubles, because most work is short. */
 const FIRST_POLL_MS = 100

@@ -2,16 +2,16 @@
  * Messages and tokens as clients see them.
  */
 
-import { asBuffer, storedJson } from '../contract/codecs/codec.js'
-import type { Claim } from '../contract/driver/driver.js'
-import { STEP, wantsReport } from '../contract/reserved/names.js'
-import { claimedAtOf } from '../contract/runtime/clock.js'
-import { type RetryFacts, retryFactsOf } from '../contract/settings/retries.js'
-import { integer, name } from '../contract/validation/check-options.js'
-import { expiryOfClaim } from '../engine/claim/attempts.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { withValues } from '../engine/store/stored-result.js'
-import { Refusal } from './errors.js'
+import { asBuffer, storedJson } from '../contract/codecs/codec.ts'
+import type { Claim } from '../contract/driver/driver.ts'
+import { STEP, wantsReport } from '../contract/reserved/names.ts'
+import { claimedAtOf } from '../contract/runtime/clock.ts'
+import { type RetryFacts, retryFactsOf } from '../contract/settings/retries.ts'
+import { integer, name } from '../contract/validation/check-options.ts'
+import { expiryOfClaim } from '../engine/claim/attempts.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { withValues } from '../engine/store/stored-result.ts'
+import { Refusal } from './errors.ts'
 
 /** No backend makes a longer token. On etcd a part of it goes into a key. */
 const MAX_TOKEN_LENGTH = 1_024

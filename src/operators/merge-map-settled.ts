@@ -1,9 +1,9 @@
 import type { Observable } from 'rxjs'
-import type { Delivery } from '../contract/api/delivery.js'
-import type { Flow } from '../contract/api/flow.js'
-import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/api/handler.js'
-import type { SettledAs } from '../contract/monitoring/events.js'
-import { handlerOperator } from '../engine/lanes/lanes.js'
+import type { Delivery } from '../contract/api/delivery.ts'
+import type { Flow } from '../contract/api/flow.ts'
+import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '../contract/api/handler.ts'
+import type { SettledAs } from '../contract/monitoring/events.ts'
+import { handlerOperator } from '../engine/lanes/lanes.ts'
 
 /** How one delivery ended. */
 export interface Settled<T, R> {

@@ -3,11 +3,11 @@
  * call of the user's function. `through/culprit.ts` finds the row for which a generator has thrown.
  */
 import type { Observable } from 'rxjs'
-import type { Flow } from '../contract/api/flow.js'
-import { checkArguments } from '../contract/validation/operator-arguments.js'
-import { beforeHandler, handoverFlow } from '../engine/stages/stage.js'
-import { GeneratorStage } from './through/generator-stage.js'
-import type { DeliveriesBeforeTheHandler } from './transform/transform.js'
+import type { Flow } from '../contract/api/flow.ts'
+import { checkArguments } from '../contract/validation/operator-arguments.ts'
+import { beforeHandler, handoverFlow } from '../engine/stages/stage.ts'
+import { GeneratorStage } from './through/generator-stage.ts'
+import type { DeliveriesBeforeTheHandler } from './transform/transform.ts'
 
 /**
  * Turns an async generator over deliveries into an operator, with backpressure and a graceful shutdown.

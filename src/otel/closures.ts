@@ -2,12 +2,12 @@
  * The span of one attempt of a `run.do`. An attempt has no claim of its own, so it counts in no metric of messages.
  */
 import { context, trace } from '@opentelemetry/api'
-import type { Delivery } from '../contract/api/delivery.js'
-import { cooldownMsOf } from '../contract/errors/cooldown.js'
-import { HandlerTimeoutError } from '../contract/errors/errors.js'
-import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.js'
-import { tracer } from './instruments.js'
-import { creationContextOf } from './processing.js'
+import type { Delivery } from '../contract/api/delivery.ts'
+import { cooldownMsOf } from '../contract/errors/cooldown.ts'
+import { HandlerTimeoutError } from '../contract/errors/errors.ts'
+import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.ts'
+import { tracer } from './instruments.ts'
+import { creationContextOf } from './processing.ts'
 
 /** The parent is the span that has started the run, because a slow closure outlives the span of its activation. */
 export async function traceClosure(

@@ -10,7 +10,7 @@
  *   instruments.ts   the tracer and the meters of the registered providers
  *   attributes.ts    how queues and errors are named
  */
-export { observeQueues, type QueueObserver } from './gauges.js'
-export { type OpenTelemetryOptions, openTelemetry } from './middleware.js'
-export { contextOf } from './processing.js'
-export { recordReports } from './reports.js'
+export { observeQueues, type QueueObserver } from './gauges.ts'
+export { type OpenTelemetryOptions, openTelemetry } from './middleware.ts'
+export { contextOf } from './processing.ts'
+export { recordReports } from './reports.ts'

@@ -5,7 +5,7 @@
  * compares the provider with the last one.
  */
 import { type Attributes, type Counter, type Meter, metrics, type Tracer, trace, ValueType } from '@opentelemetry/api'
-import { type Destination, keyOf, labelsOf } from './attributes.js'
+import { type Destination, keyOf, labelsOf } from './attributes.ts'
 
 export const SCOPE = 'millrace'
 

@@ -1,11 +1,11 @@
-import type { Middleware } from '../contract/api/middleware.js'
-import { boolean, checkOptions, type Rules } from '../contract/validation/check-options.js'
-import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.js'
-import { traceClosure } from './closures.js'
-import { lanesOf } from './instruments.js'
-import { onDelivered, onFailed, traceWork } from './processing.js'
-import { traceEnqueue } from './sending.js'
-import { traceStage } from './stages.js'
+import type { Middleware } from '../contract/api/middleware.ts'
+import { boolean, checkOptions, type Rules } from '../contract/validation/check-options.ts'
+import { TRUSTED, WATCHER, type Watcher } from '../engine/store/hooks.ts'
+import { traceClosure } from './closures.ts'
+import { lanesOf } from './instruments.ts'
+import { onDelivered, onFailed, traceWork } from './processing.ts'
+import { traceEnqueue } from './sending.ts'
+import { traceStage } from './stages.ts'
 
 export interface OpenTelemetryOptions {
   /**

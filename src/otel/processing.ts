@@ -15,13 +15,13 @@ import {
   SpanKind,
   trace,
 } from '@opentelemetry/api'
-import type { Delivery } from '../contract/api/delivery.js'
-import { cooldownMsOf } from '../contract/errors/cooldown.js'
-import { InvalidOptionError, LeaseLostError } from '../contract/errors/errors.js'
-import { claimedAtOf } from '../contract/runtime/clock.js'
-import type { HeldClaim } from '../engine/claim/held-claim.js'
-import { failedPartOf } from '../engine/claim/place.js'
-import type { DeliveryHandle } from '../engine/delivery/delivery.js'
+import type { Delivery } from '../contract/api/delivery.ts'
+import { cooldownMsOf } from '../contract/errors/cooldown.ts'
+import { InvalidOptionError, LeaseLostError } from '../contract/errors/errors.ts'
+import { claimedAtOf } from '../contract/runtime/clock.ts'
+import type { HeldClaim } from '../engine/claim/held-claim.ts'
+import { failedPartOf } from '../engine/claim/place.ts'
+import type { DeliveryHandle } from '../engine/delivery/delivery.ts'
 import {
   attributesOf,
   describeSpan,
@@ -31,8 +31,8 @@ import {
   placeAttributesOf,
   recordError,
   STAGE,
-} from './attributes.js'
-import { instruments, lanesOf, tracer } from './instruments.js'
+} from './attributes.ts'
+import { instruments, lanesOf, tracer } from './instruments.ts'
 
 /** A claim does not say when its message became ready. So the producer writes the delay into this header. */
 export const DELAY_HEADER = 'millrace-delay-ms'

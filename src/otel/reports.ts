@@ -2,10 +2,10 @@
  * Turns the reports of a pipeline into counters. A gauge would keep its last value after the pipeline has ended.
  */
 
-import type { FlowReport, StepCounts } from '../contract/monitoring/report.js'
-import { name as nameRule } from '../contract/validation/check-options.js'
-import { OUTCOME, STAGE } from './attributes.js'
-import { instruments } from './instruments.js'
+import type { FlowReport, StepCounts } from '../contract/monitoring/report.ts'
+import { name as nameRule } from '../contract/validation/check-options.ts'
+import { OUTCOME, STAGE } from './attributes.ts'
+import { instruments } from './instruments.ts'
 
 const PIPELINE = 'messaging.millrace.pipeline'
 const STATE = 'messaging.millrace.state'

@@ -2,14 +2,14 @@
  * The span of a call that stores messages. Its context travels in their headers.
  */
 import { type Context, context, propagation, ROOT_CONTEXT, SpanKind, trace } from '@opentelemetry/api'
-import type { Enqueued, Entry } from '../contract/api/entry.js'
-import type { EnqueueCall } from '../contract/api/middleware.js'
-import { CEILINGS } from '../contract/settings/ceilings.js'
-import { withDelay } from '../contract/validation/run-at.js'
-import { entryWith } from '../engine/store/enqueue-hooks.js'
-import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.js'
-import { instruments, tracer } from './instruments.js'
-import { contextOf, DELAY_HEADER } from './processing.js'
+import type { Enqueued, Entry } from '../contract/api/entry.ts'
+import type { EnqueueCall } from '../contract/api/middleware.ts'
+import { CEILINGS } from '../contract/settings/ceilings.ts'
+import { withDelay } from '../contract/validation/run-at.ts'
+import { entryWith } from '../engine/store/enqueue-hooks.ts'
+import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.ts'
+import { instruments, tracer } from './instruments.ts'
+import { contextOf, DELAY_HEADER } from './processing.ts'
 
 type Headers = Record<string, string>
 

@@ -2,10 +2,10 @@
  * The span and the duration of one call of a stage. The message goes on after it, so the call counts in no metric of messages.
  */
 import { type Attributes, context, trace } from '@opentelemetry/api'
-import type { Delivery } from '../contract/api/delivery.js'
-import { attributesOf, labelsOf, recordError, STAGE } from './attributes.js'
-import { instruments, tracer } from './instruments.js'
-import { heldOf, isRelease, onStageEnded, relativesOf } from './processing.js'
+import type { Delivery } from '../contract/api/delivery.ts'
+import { attributesOf, labelsOf, recordError, STAGE } from './attributes.ts'
+import { instruments, tracer } from './instruments.ts'
+import { heldOf, isRelease, onStageEnded, relativesOf } from './processing.ts'
 
 export async function traceStage(
   stage: string,

@@ -10,6 +10,6 @@
  *   styles/    read tokens.css first
  */
 import { render } from 'preact'
-import { App } from './shell/app.js'
+import { App } from './shell/app.tsx'
 
 render(<App />, document.body)

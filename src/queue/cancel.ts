@@ -1,13 +1,13 @@
 /**
  * Cancels one message: at once, or with the caller's transaction.
  */
-import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver/driver.js'
-import { requireVerb } from '../contract/driver/whole-driver.js'
-import { checkOptions } from '../contract/validation/check-options.js'
-import * as rules from '../contract/validation/known-options.js'
-import { changesIn, changesWithin } from '../engine/delivery/own-transaction.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { inOrder } from './enqueue-within.js'
+import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver/driver.ts'
+import { requireVerb } from '../contract/driver/whole-driver.ts'
+import { checkOptions } from '../contract/validation/check-options.ts'
+import * as rules from '../contract/validation/known-options.ts'
+import { changesIn, changesWithin } from '../engine/delivery/own-transaction.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { inOrder } from './enqueue-within.ts'
 
 /** Options of `queue.cancel`. */
 export interface CancelOptions {

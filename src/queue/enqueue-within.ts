@@ -5,14 +5,14 @@
  * hold the last one.
  */
 
-import type { Enqueued, Entry } from '../contract/api/queue.js'
-import type { NewMessage, SqlTransaction } from '../contract/driver/driver.js'
-import { asyncVerbsOf } from '../engine/delivery/own-transaction.js'
-import { prepareAll } from '../engine/store/batches.js'
-import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.js'
-import type { HookedQueue } from '../engine/store/hooks.js'
-import { checkSize, confirmCodec } from '../engine/store/messages.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
+import type { Enqueued, Entry } from '../contract/api/queue.ts'
+import type { NewMessage, SqlTransaction } from '../contract/driver/driver.ts'
+import { asyncVerbsOf } from '../engine/delivery/own-transaction.ts'
+import { prepareAll } from '../engine/store/batches.ts'
+import { passEnqueue, withHeaders } from '../engine/store/enqueue-hooks.ts'
+import type { HookedQueue } from '../engine/store/hooks.ts'
+import { checkSize, confirmCodec } from '../engine/store/messages.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
 
 type Entries = readonly Entry<unknown>[]
 

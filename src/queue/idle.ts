@@ -4,10 +4,10 @@
  * In memory it also reads them at the end of each message, because a test's fake timers may never run the poll.
  */
 
-import { ANY_ID } from '../contract/driver/hints.js'
-import { BackendUnavailableError } from '../contract/errors/errors.js'
-import { cancelled, onAbort } from '../engine/async/signals.js'
-import { OutcomeWatch, type Waiter } from './outcome-watch.js'
+import { ANY_ID } from '../contract/driver/hints.ts'
+import { BackendUnavailableError } from '../contract/errors/errors.ts'
+import { cancelled, onAbort } from '../engine/async/signals.ts'
+import { OutcomeWatch, type Waiter } from './outcome-watch.ts'
 
 export class IdleWatch<T> extends OutcomeWatch<T> {
   protected override readonly pollMs = 250

@@ -1,7 +1,7 @@
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import type { MillraceWarning } from '../contract/monitoring/events.js'
-import { callable } from '../contract/validation/check-options.js'
-import { emitWarning } from '../engine/observe/events.js'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import type { MillraceWarning } from '../contract/monitoring/events.ts'
+import { callable } from '../contract/validation/check-options.ts'
+import { emitWarning } from '../engine/observe/events.ts'
 
 /**
  * Says that the warnings with these codes are intended. Returns an `onWarning` that drops them, and passes all others to `onOthers`,

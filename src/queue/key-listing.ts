@@ -1,9 +1,9 @@
 /**
  * Lists the messages of one key: from an index of the store, or else by a search of the whole state.
  */
-import type { KeyPage, Page, Paged, PagedOfKey, StoredMessage } from '../contract/driver/driver.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { PAGE_SIZE, pages } from './paging.js'
+import type { KeyPage, Page, Paged, PagedOfKey, StoredMessage } from '../contract/driver/driver.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { PAGE_SIZE, pages } from './paging.ts'
 
 type State = StoredMessage['state']
 

@@ -1,13 +1,13 @@
-import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/api/queue.js'
-import { unlessRefused } from '../contract/codecs/codec-calls.js'
-import type { Explanation, Page, StoredDeadLetter, StoredMessage } from '../contract/driver/driver.js'
-import { decode } from '../engine/store/messages.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { countsOf, splitsIn } from '../engine/store/stored-cursor.js'
-import { withValues } from '../engine/store/stored-result.js'
-import { pageOfKey } from './key-listing.js'
-import { explainStored } from './moved.js'
-import { pages } from './paging.js'
+import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/api/queue.ts'
+import { unlessRefused } from '../contract/codecs/codec-calls.ts'
+import type { Explanation, Page, StoredDeadLetter, StoredMessage } from '../contract/driver/driver.ts'
+import { decode } from '../engine/store/messages.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { countsOf, splitsIn } from '../engine/store/stored-cursor.ts'
+import { withValues } from '../engine/store/stored-result.ts'
+import { pageOfKey } from './key-listing.ts'
+import { explainStored } from './moved.ts'
+import { pages } from './paging.ts'
 
 type States = readonly StoredMessage['state'][]
 

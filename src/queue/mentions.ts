@@ -1,9 +1,9 @@
 /**
  * Searches one message for a text. `peek`, the command and the routes share this.
  */
-import { asBuffer } from '../contract/codecs/codec.js'
-import type { LogLine } from '../contract/driver/driver.js'
-import { originOf } from '../contract/reserved/origin.js'
+import { asBuffer } from '../contract/codecs/codec.ts'
+import type { LogLine } from '../contract/driver/driver.ts'
+import { originOf } from '../contract/reserved/origin.ts'
 
 /** The bound keeps a text of nothing but escapes from overflowing the stack. */
 const JSON_ESCAPES = /(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g

@@ -1,8 +1,8 @@
 /**
  * Shows a move to another backend as the failure that it is. The store keeps such a move as an ack with a result.
  */
-import type { Explanation, QueueDriver, StoredFinished } from '../contract/driver/driver.js'
-import { moveIn } from '../contract/reserved/origin.js'
+import type { Explanation, QueueDriver, StoredFinished } from '../contract/driver/driver.ts'
+import { moveIn } from '../contract/reserved/origin.ts'
 
 /** As `driver.explain`, but each moved message is `'dead-elsewhere'`. */
 export async function explainStored(driver: QueueDriver, id: string): Promise<Explanation<Uint8Array>> {

@@ -1,6 +1,6 @@
-import type { Page, Paged } from '../contract/driver/driver.js'
-import { LimitError } from '../contract/errors/errors.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings/settings.js'
+import type { Page, Paged } from '../contract/driver/driver.ts'
+import { LimitError } from '../contract/errors/errors.ts'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings/settings.ts'
 
 export const PAGE_SIZE = 100
 /** The payloads of one page have this many bytes at most, unless a single one has more. */

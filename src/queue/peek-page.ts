@@ -2,17 +2,17 @@
  * Reads one page of a state and its total, for a web server that remembers nothing between two requests.
  */
 
-import type { MessagePage, PageOptions, PageState } from '../contract/api/message-page.js'
-import type { DeadLetter, QueuedMessage } from '../contract/api/queue.js'
-import type { Page, Paged } from '../contract/driver/driver.js'
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import { requireFeature } from '../contract/settings/settings-checks.js'
-import { checkOptions, integer, name, oneOf, type Rules } from '../contract/validation/check-options.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { toFinishedMessage } from './history.js'
-import { pageOfKey } from './key-listing.js'
-import { toDeadLetter, toQueuedMessage } from './listing.js'
-import { PAGE_SIZE } from './paging.js'
+import type { MessagePage, PageOptions, PageState } from '../contract/api/message-page.ts'
+import type { DeadLetter, QueuedMessage } from '../contract/api/queue.ts'
+import type { Page, Paged } from '../contract/driver/driver.ts'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import { requireFeature } from '../contract/settings/settings-checks.ts'
+import { checkOptions, integer, name, oneOf, type Rules } from '../contract/validation/check-options.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { toFinishedMessage } from './history.ts'
+import { pageOfKey } from './key-listing.ts'
+import { toDeadLetter, toQueuedMessage } from './listing.ts'
+import { PAGE_SIZE } from './paging.ts'
 
 const RULES: Rules<PageOptions> = {
   state: oneOf('ready', 'delayed', 'claimed', 'dead', 'finished'),

@@ -5,24 +5,24 @@
  * left of it: the waiting message, the claimed one, or the reply.
  */
 
-import type { Outcome, RequestOptions } from '../contract/api/queue.js'
-import { isCodecOutage } from '../contract/codecs/codec-calls.js'
+import type { Outcome, RequestOptions } from '../contract/api/queue.ts'
+import { isCodecOutage } from '../contract/codecs/codec-calls.ts'
 import {
   BackendUnavailableError,
   CancelledError,
   describeValue,
   RequestFailedError,
   RequestTimeoutError,
-} from '../contract/errors/errors.js'
-import { NOTHING_RELEASED, type Released } from '../contract/monitoring/events.js'
-import { requestId } from '../contract/reserved/names.js'
-import { waitAtMost } from '../contract/runtime/clock.js'
-import { cancelled, onAbort } from '../engine/async/signals.js'
-import type { Member } from '../engine/store/hints.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { CALL_BOUND_MS } from '../engine/store/store-call.js'
-import { enqueue } from './enqueue.js'
-import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.js'
+} from '../contract/errors/errors.ts'
+import { NOTHING_RELEASED, type Released } from '../contract/monitoring/events.ts'
+import { requestId } from '../contract/reserved/names.ts'
+import { waitAtMost } from '../contract/runtime/clock.ts'
+import { cancelled, onAbort } from '../engine/async/signals.ts'
+import type { Member } from '../engine/store/hints.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { CALL_BOUND_MS } from '../engine/store/store-call.ts'
+import { enqueue } from './enqueue.ts'
+import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.ts'
 
 const DEFAULT_TIMEOUT_MS = 10_000
 /** How long a rejection or a close waits for the store to confirm the cancels. */

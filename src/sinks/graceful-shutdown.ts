@@ -1,9 +1,9 @@
-import type { SinkOptions } from '../contract/api/flow.js'
-import { checkOptions } from '../contract/validation/check-options.js'
-import { stopBounds } from '../contract/validation/known-options.js'
-import { OF_SERVICE, SERVICE_STOP } from '../engine/claim/context.js'
-import { DEFAULT_DRAIN } from '../engine/source/default-drain.js'
-import { ProcessSignals } from './shutdown/process-signals.js'
+import type { SinkOptions } from '../contract/api/flow.ts'
+import { checkOptions } from '../contract/validation/check-options.ts'
+import { stopBounds } from '../contract/validation/known-options.ts'
+import { OF_SERVICE, SERVICE_STOP } from '../engine/claim/context.ts'
+import { DEFAULT_DRAIN } from '../engine/source/default-drain.ts'
+import { ProcessSignals } from './shutdown/process-signals.ts'
 
 /**
  * Returns the options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.

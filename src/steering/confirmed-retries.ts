@@ -2,10 +2,10 @@
  * Runs or gives up the retries that a person has confirmed. While that person has read the question, many have failed again, and wait
  * anew. So this follows each message by its id.
  */
-import type { StoredMessage } from '../contract/driver/driver.js'
-import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/driver/waiting-retries.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { endRetries, seenOf } from '../queue/retries.js'
+import type { StoredMessage } from '../contract/driver/driver.ts'
+import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/driver/waiting-retries.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { endRetries, seenOf } from '../queue/retries.ts'
 
 const AT_ONCE = 50
 /** A give-up looks so often, and at this interval, for the messages that were running. */

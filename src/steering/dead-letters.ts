@@ -1,12 +1,12 @@
 /**
  * Chooses and groups the dead letters of a queue, and later requeues or purges exactly these. `retries.ts` is the twin for retries.
  */
-import type { StoredDeadLetter } from '../contract/driver/driver.js'
-import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
-import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
-import { type DeadLetterVerb, scanOfAll } from '../queue/dead-scan.js'
-import type { Scan } from './scan.js'
-import { Selection } from './selection.js'
+import type { StoredDeadLetter } from '../contract/driver/driver.ts'
+import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.ts'
+import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.ts'
+import { type DeadLetterVerb, scanOfAll } from '../queue/dead-scan.ts'
+import type { Scan } from './scan.ts'
+import { Selection } from './selection.ts'
 
 interface Reading {
   readonly grouping: Grouping

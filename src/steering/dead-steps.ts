@@ -1,10 +1,10 @@
 /**
  * Counts, requeues or purges dead letters in bounded steps, for a client that keeps the position between them.
  */
-import type { Page, Paged } from '../contract/driver/driver.js'
-import { type ErrorFilter, fitsError } from '../diagnosis/matching.js'
-import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../queue/dead-scan.js'
-import type { Scan } from './scan.js'
+import type { Page, Paged } from '../contract/driver/driver.ts'
+import { type ErrorFilter, fitsError } from '../diagnosis/matching.ts'
+import { DeadLetterScan, type DeadLetterVerb, type ScanPosition } from '../queue/dead-scan.ts'
+import type { Scan } from './scan.ts'
 
 export interface LetterSelection extends ErrorFilter {
   readonly ids?: readonly string[] | undefined

@@ -1,14 +1,14 @@
 /**
  * Chooses and groups the retries of a queue, and later runs or gives up exactly these. `dead-letters.ts` is the twin for dead letters.
  */
-import type { StoredMessage } from '../contract/driver/driver.js'
-import type { RetryEnd, SeenRetry } from '../contract/driver/waiting-retries.js'
-import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.js'
-import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.js'
-import { newestErrorOf } from '../diagnosis/outage.js'
-import { type StoredRetry, seenOf } from '../queue/retries.js'
-import { endConfirmed, readLetterLimit } from './confirmed-retries.js'
-import type { Scan } from './scan.js'
+import type { StoredMessage } from '../contract/driver/driver.ts'
+import type { RetryEnd, SeenRetry } from '../contract/driver/waiting-retries.ts'
+import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.ts'
+import { type Choice, fitsChoice, isLeftOut } from '../diagnosis/matching.ts'
+import { newestErrorOf } from '../diagnosis/outage.ts'
+import { type StoredRetry, seenOf } from '../queue/retries.ts'
+import { endConfirmed, readLetterLimit } from './confirmed-retries.ts'
+import type { Scan } from './scan.ts'
 
 export type RetryChoice = Omit<Choice, 'id'>
 

@@ -1,14 +1,14 @@
 /**
  * Retries one failed run, or all with one error. The command and the dashboard share it.
  */
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import { shellWord } from '../contract/text/safe-text.js'
-import { chosenGroup, type ErrorChoice } from '../diagnosis/failed-runs.js'
-import type { ListReader } from '../workflow/listing/list-reader.js'
-import { indexedRuns } from '../workflow/listing/run-index.js'
-import { type RetryOptions, requestRetry } from '../workflow/messaging.js'
-import { readRecord } from '../workflow/reading/read-record.js'
-import type { Records } from '../workflow/records.js'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { chosenGroup, type ErrorChoice } from '../diagnosis/failed-runs.ts'
+import type { ListReader } from '../workflow/listing/list-reader.ts'
+import { indexedRuns } from '../workflow/listing/run-index.ts'
+import { type RetryOptions, requestRetry } from '../workflow/messaging.ts'
+import { readRecord } from '../workflow/reading/read-record.ts'
+import type { Records } from '../workflow/records.ts'
 
 const RETRIES_AT_ONCE = 25
 

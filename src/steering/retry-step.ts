@@ -4,20 +4,20 @@
  * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
  * retries a run that has failed.
  */
-import type { Backend, ExpectedState, NewMessage } from '../contract/driver/driver.js'
-import { WORKFLOW } from '../contract/reserved/names.js'
-import { shellWord } from '../contract/text/safe-text.js'
-import { name as nameRule } from '../contract/validation/check-options.js'
-import { onRecords, onWorkflow, openQueue } from '../diagnosis/open.js'
-import { seenOf } from '../diagnosis/seen.js'
-import { count } from '../diagnosis/words.js'
-import type { Queue } from '../queue.js'
-import { readRecord } from '../workflow/reading/read-record.js'
-import { BATCH_SIZE } from '../workflow/records.js'
-import { unreported } from '../workflow/steps/checks.js'
-import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/stored/record.js'
-import { hasMessages, isOver, type Step } from '../workflow/stored/step.js'
-import { wakeMessages } from '../workflow/stored/wake.js'
+import type { Backend, ExpectedState, NewMessage } from '../contract/driver/driver.ts'
+import { WORKFLOW } from '../contract/reserved/names.ts'
+import { shellWord } from '../contract/text/safe-text.ts'
+import { name as nameRule } from '../contract/validation/check-options.ts'
+import { onRecords, onWorkflow, openQueue } from '../diagnosis/open.ts'
+import { seenOf } from '../diagnosis/seen.ts'
+import { count } from '../diagnosis/words.ts'
+import type { Queue } from '../queue.ts'
+import { readRecord } from '../workflow/reading/read-record.ts'
+import { BATCH_SIZE } from '../workflow/records.ts'
+import { unreported } from '../workflow/steps/checks.ts'
+import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/stored/record.ts'
+import { hasMessages, isOver, type Step } from '../workflow/stored/step.ts'
+import { wakeMessages } from '../workflow/stored/wake.ts'
 
 /**
  * The number of messages and child runs that one retry of a step makes ready, also in the CLI. The oldest come first.

@@ -3,21 +3,21 @@
  * takes them home.
  */
 
-import type { DeadLetter } from '../contract/api/queue.js'
-import type { Backend } from '../contract/driver/driver.js'
-import { withoutQuotes } from '../contract/text/hidden-quotes.js'
-import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.js'
-import { RoutedGroups } from '../diagnosis/dead/groups.js'
-import { beginsWithLetter, LETTER_STATES, originIn } from '../diagnosis/dead/routed.js'
-import type { Grouping } from '../diagnosis/error-groups.js'
-import { type Choice, type ErrorFilter, fitsChoice, fitsError, isLeftOut } from '../diagnosis/matching.js'
-import type { OpenQueue } from '../engine/store/open-queue.js'
-import { changeLetters } from '../queue/dead-scan.js'
-import { type RoutedLetter, routedLetterOf } from '../queue/routed-letters.js'
-import type { Queue } from '../queue.js'
-import type { LetterSelection } from './dead-steps.js'
-import { Scan, type Stored } from './scan.js'
-import { type Position, startOf, Walk } from './walk.js'
+import type { DeadLetter } from '../contract/api/queue.ts'
+import type { Backend } from '../contract/driver/driver.ts'
+import { withoutQuotes } from '../contract/text/hidden-quotes.ts'
+import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.ts'
+import { RoutedGroups } from '../diagnosis/dead/groups.ts'
+import { beginsWithLetter, LETTER_STATES, originIn } from '../diagnosis/dead/routed.ts'
+import type { Grouping } from '../diagnosis/error-groups.ts'
+import { type Choice, type ErrorFilter, fitsChoice, fitsError, isLeftOut } from '../diagnosis/matching.ts'
+import type { OpenQueue } from '../engine/store/open-queue.ts'
+import { changeLetters } from '../queue/dead-scan.ts'
+import { type RoutedLetter, routedLetterOf } from '../queue/routed-letters.ts'
+import type { Queue } from '../queue.ts'
+import type { LetterSelection } from './dead-steps.ts'
+import { Scan, type Stored } from './scan.ts'
+import { type Position, startOf, Walk } from './walk.ts'
 
 type Filter = (letter: DeadLetter<unknown>) => boolean
 

@@ -11,14 +11,14 @@ import type {
   StoredDeadLetter,
   StoredFinished,
   StoredMessage,
-} from '../contract/driver/driver.js'
-import { readRetries, type WholeDriver } from '../contract/driver/whole-driver.js'
-import { withoutQuotes } from '../contract/text/hidden-quotes.js'
-import { MAX_NAME_BYTES } from '../contract/validation/check-options.js'
-import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.js'
-import { finishedAsMoved } from '../queue/moved.js'
-import { PAGE_BYTES, PAGE_SIZE, safePageSize } from '../queue/paging.js'
-import type { Queue } from '../queue.js'
+} from '../contract/driver/driver.ts'
+import { readRetries, type WholeDriver } from '../contract/driver/whole-driver.ts'
+import { withoutQuotes } from '../contract/text/hidden-quotes.ts'
+import { MAX_NAME_BYTES } from '../contract/validation/check-options.ts'
+import { type OpenQueue, openQueueOf } from '../engine/store/open-queue.ts'
+import { finishedAsMoved } from '../queue/moved.ts'
+import { PAGE_BYTES, PAGE_SIZE, safePageSize } from '../queue/paging.ts'
+import type { Queue } from '../queue.ts'
 
 /** The number of messages that one search, grouping or listing reads. It then stops, and says how many it has read. @limit The dashboard */
 const MAX_SCANNED_MESSAGES = 10_000

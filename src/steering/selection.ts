@@ -8,7 +8,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { openSync, readSync, unlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { DeadLetter } from '../contract/api/queue.js'
+import type { DeadLetter } from '../contract/api/queue.ts'
 
 const DIGEST_BYTES = 16
 

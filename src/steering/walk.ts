@@ -1,7 +1,7 @@
 /**
  * Walks through the messages of several states, and picks those that fit. A later request goes on from the position.
  */
-import type { MessageState, Scan, Stored } from './scan.js'
+import type { MessageState, Scan, Stored } from './scan.ts'
 
 export interface Position {
   /** The states that are left to read. `after` and `searchedInState` belong to the first. */

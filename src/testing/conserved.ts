@@ -1,4 +1,4 @@
-import type { QueueStats } from '../contract/driver/driver.js'
+import type { QueueStats } from '../contract/driver/driver.ts'
 
 /** Returns whether no message is lost: those in the queue and those that have ended add up to all. */
 export function conserved(stats: QueueStats): boolean {

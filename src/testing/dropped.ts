@@ -5,11 +5,11 @@
  * neither much time nor many more messages make the pipeline settle it, and if the pipeline then ends without it. An
  * operator that still needs the delivery, as `zip` does, keeps the pipeline open.
  */
-import { Encoded } from '../contract/codecs/codec.js'
-import { MAX_UNSETTLED } from '../engine/source/loop-credit.js'
-import type { SweptSources } from './swept-sources.js'
-import type { TestQueue } from './test-queue.js'
-import type { VirtualTime } from './virtual-time.js'
+import { Encoded } from '../contract/codecs/codec.ts'
+import { MAX_UNSETTLED } from '../engine/source/loop-credit.ts'
+import type { SweptSources } from './swept-sources.ts'
+import type { TestQueue } from './test-queue.ts'
+import type { VirtualTime } from './virtual-time.ts'
 
 /** Lets the pipeline run from frame 0 to `lastFrame` at most. Its messages have arrived by `arrivedAt`. Fulfils with an id. */
 export async function findDropped<T>(

@@ -2,8 +2,8 @@
  * Shows how the expected and the actual marbles differ.
  */
 import { inspect } from 'node:util'
-import { drawMarbles, type Marble } from './draw-marbles.js'
-import { fieldsOf, hasFields, matches } from './matches.js'
+import { drawMarbles, type Marble } from './draw-marbles.ts'
+import { fieldsOf, hasFields, matches } from './matches.ts'
 
 /** What RxJS records: a notification in its frame, or a subscription. */
 export interface Entry {

@@ -9,9 +9,9 @@
  *   Infinity    while the test waits, or work is due
  */
 import type { VirtualTimeScheduler } from 'rxjs'
-import type { WarningCode } from '../contract/monitoring/warning-codes.js'
-import type { Upkeep } from '../contract/runtime/clock.js'
-import { trackConsumedQueues } from '../sources/memory/backend.js'
+import type { WarningCode } from '../contract/monitoring/warning-codes.ts'
+import type { Upkeep } from '../contract/runtime/clock.ts'
+import { trackConsumedQueues } from '../sources/memory/backend.ts'
 
 /** Who waits for the next frame. A `test` waits for something other than `flush()`. */
 export type Waiter = 'test' | 'flush' | 'expectation' | 'nobody'

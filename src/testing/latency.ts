@@ -2,8 +2,8 @@
  * How long the calls of a driver take in a marble test, and whether they get an answer.
  */
 import { TestScheduler } from 'rxjs/testing'
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import type { Verb } from './faulty-backend.js'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import type { Verb } from './faulty-backend.ts'
 
 /**
  * How long a call takes: a number of frames to the store and back, or a marble string that begins with the call.

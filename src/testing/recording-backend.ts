@@ -11,13 +11,13 @@ import type {
   RenewResult,
   SettleCommand,
   SettleResult,
-} from '../contract/driver/driver.js'
-import { BackendUnavailableError } from '../contract/errors/errors.js'
-import type { Upkeep } from '../contract/runtime/clock.js'
-import { endOf } from '../engine/claim/commands.js'
-import type { MemoryBackend } from '../sources/memory/backend.js'
-import { type Call, type Verb, wrappedDriver } from './faulty-backend.js'
-import { type CallTiming, type Latencies, timingOf } from './latency.js'
+} from '../contract/driver/driver.ts'
+import { BackendUnavailableError } from '../contract/errors/errors.ts'
+import type { Upkeep } from '../contract/runtime/clock.ts'
+import { endOf } from '../engine/claim/commands.ts'
+import type { MemoryBackend } from '../sources/memory/backend.ts'
+import { type Call, type Verb, wrappedDriver } from './faulty-backend.ts'
+import { type CallTiming, type Latencies, timingOf } from './latency.ts'
 
 /** The life of a claim in the form of `expectSubscriptions`: from its grant to its end in the store. */
 export interface ClaimWindow {

@@ -3,10 +3,10 @@
  *
  * An object that a test writes by hand lacks the members of a later version. These functions fill in all that the test leaves out.
  */
-import type { Delivery, Settlement } from '../contract/api/delivery.js'
-import { UnsupportedError } from '../contract/errors/errors.js'
-import type { RunStatus } from '../workflow/reading/status.js'
-import type { Closure, Run } from '../workflow/run.js'
+import type { Delivery, Settlement } from '../contract/api/delivery.ts'
+import { UnsupportedError } from '../contract/errors/errors.ts'
+import type { RunStatus } from '../workflow/reading/status.ts'
+import type { Closure, Run } from '../workflow/run.ts'
 
 /**
  * A fake of the first delivery of a message. Its first settlement resolves to `'settled'`, and `advance` sets its `cursor`. Nothing is

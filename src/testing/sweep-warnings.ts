@@ -1,8 +1,8 @@
 /**
  * Chooses the warnings that a cancel sweep prints. A sweep has hundreds of runs, and each would repeat the same warnings.
  */
-import type { MillraceWarning } from '../contract/monitoring/events.js'
-import { emitWarning } from '../engine/observe/events.js'
+import type { MillraceWarning } from '../contract/monitoring/events.ts'
+import { emitWarning } from '../engine/observe/events.ts'
 
 const OF_FAILURES: ReadonlySet<string> = new Set(['MILLRACE_FAILED', 'MILLRACE_DEAD_LETTER'])
 

@@ -3,13 +3,13 @@
  */
 
 import { Subject } from 'rxjs'
-import type { SourceOptions } from '../contract/api/queue.js'
-import type { QueueSource } from '../contract/api/source.js'
-import { NOTHING_RELEASED, type Released, type SourceEvent } from '../contract/monitoring/events.js'
-import type { Source } from '../engine/border/source.js'
-import { addUp } from '../engine/observe/reporter.js'
-import type { Consumer } from '../engine/source/consumer.js'
-import type { TestQueue } from './test-queue.js'
+import type { SourceOptions } from '../contract/api/queue.ts'
+import type { QueueSource } from '../contract/api/source.ts'
+import { NOTHING_RELEASED, type Released, type SourceEvent } from '../contract/monitoring/events.ts'
+import type { Source } from '../engine/border/source.ts'
+import { addUp } from '../engine/observe/reporter.ts'
+import type { Consumer } from '../engine/source/consumer.ts'
+import type { TestQueue } from './test-queue.ts'
 
 export class SweptSources<T> {
   readonly given: QueueSource<T>

@@ -9,11 +9,11 @@
  * @packageDocumentation
  */
 import { retry } from 'abort-controller-x'
-import type { Backend } from '../contract/driver/driver.js'
-import { BackendUnavailableError, InvalidOptionError } from '../contract/errors/errors.js'
-import { abortSignal, callable, checkOptions } from '../contract/validation/check-options.js'
-import { BaseBackend } from '../sources/backend/base-backend.js'
-import { checkNames, type OldStore } from './old-store.js'
+import type { Backend } from '../contract/driver/driver.ts'
+import { BackendUnavailableError, InvalidOptionError } from '../contract/errors/errors.ts'
+import { abortSignal, callable, checkOptions } from '../contract/validation/check-options.ts'
+import { BaseBackend } from '../sources/backend/base-backend.ts'
+import { checkNames, type OldStore } from './old-store.ts'
 
 /** A queue that is stored in an old format. */
 export interface OldQueue {
@@ -127,9 +127,9 @@ async function planOf(store: OldStore): Promise<UpgradePlan | undefined> {
 
 /** Loads the code of one backend only, because the others would load their backends. */
 const CONVERSIONS: Readonly<Record<string, () => Promise<{ oldStoreOf(backend: never): OldStore }>>> = {
-  sqlite: () => import('./sqlite/store.js'),
-  redis: () => import('./redis/store.js'),
-  etcd: () => import('./etcd/store.js'),
+  sqlite: () => import('./sqlite/store.ts'),
+  redis: () => import('./redis/store.ts'),
+  etcd: () => import('./etcd/store.ts'),
 }
 
 async function withOldStore<T>(backend: Backend, work: (store: OldStore) => Promise<T>): Promise<T | undefined> {

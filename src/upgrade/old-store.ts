@@ -4,8 +4,8 @@
  * Two kinds of names are reserved today: queues that begin with `@topic/`, and ids that begin with `@request/`. A message
  * under such a name blocks the upgrade. An outcome under such an id is left out, because no call can reach it.
  */
-import { BackendError, describeValue } from '../contract/errors/errors.js'
-import { topicOf } from '../contract/reserved/names.js'
+import { BackendError, describeValue } from '../contract/errors/errors.ts'
+import { topicOf } from '../contract/reserved/names.ts'
 
 export interface FoundQueue {
   readonly name: string

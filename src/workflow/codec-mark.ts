@@ -2,10 +2,10 @@
  * The name of a workflow's codec, in the settings of its records. It keeps a process that lacks the codec from storing an input as
  * readable text. The setting `codec` cannot hold that name, because the records themselves are JSON.
  */
-import { ownCodec } from '../contract/codecs/codec.js'
-import type { SharedSettings } from '../contract/driver/driver.js'
-import { SettingsConflictError } from '../contract/errors/errors.js'
-import type { Host } from './stored/host.js'
+import { ownCodec } from '../contract/codecs/codec.ts'
+import type { SharedSettings } from '../contract/driver/driver.ts'
+import { SettingsConflictError } from '../contract/errors/errors.ts'
+import type { Host } from './stored/host.ts'
 
 export interface CodecMark {
   readonly valueCodec?: string

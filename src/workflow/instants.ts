@@ -1,7 +1,7 @@
 /**
  * Checks the instants that workflows and schedules take.
  */
-import { InvalidOptionError } from '../contract/errors/errors.js'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
 
 /** As seconds this is the year 2286, and as milliseconds April 1970. */
 const MAX_SECONDS = 1e10

@@ -1,11 +1,11 @@
 /**
  * The limits of single keys of a workflow. They are stored with its tickets, as the limits of all keys are: see `turns.ts`.
  */
-import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.js'
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import { name } from '../contract/validation/check-options.js'
-import * as ofQueue from '../queue/key-limits.js'
-import { isMarked, type Turns } from './turns.js'
+import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.ts'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import { name } from '../contract/validation/check-options.ts'
+import * as ofQueue from '../queue/key-limits.ts'
+import { isMarked, type Turns } from './turns.ts'
 
 const NO_LIMITS =
   'the workflow has no limit that a key could replace. First set perKey.concurrency or a rate with perKey, with configure'

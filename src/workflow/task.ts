@@ -2,16 +2,16 @@
  * A queue that knows the type of its handler's result.
  */
 
-import type { Delivery } from '../contract/api/delivery.js'
-import type { Flow } from '../contract/api/flow.js'
-import type { MessageStatus } from '../contract/api/message-status.js'
-import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/api/queue.js'
-import type { Failure, FailureOf, SinkSummary } from '../contract/monitoring/events.js'
-import { checkOptions } from '../contract/validation/check-options.js'
-import { refuseOptions } from '../contract/validation/refuse-options.js'
-import { Queue } from '../queue.js'
-import { type ConsumeOptions, consumeOptions } from '../sinks/consume.js'
-import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.js'
+import type { Delivery } from '../contract/api/delivery.ts'
+import type { Flow } from '../contract/api/flow.ts'
+import type { MessageStatus } from '../contract/api/message-status.ts'
+import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/api/queue.ts'
+import type { Failure, FailureOf, SinkSummary } from '../contract/monitoring/events.ts'
+import { checkOptions } from '../contract/validation/check-options.ts'
+import { refuseOptions } from '../contract/validation/refuse-options.ts'
+import { Queue } from '../queue.ts'
+import { type ConsumeOptions, consumeOptions } from '../sinks/consume.ts'
+import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.ts'
 
 /** An `Outcome` whose result has a type. If the result could not be stored, `resultError` says why, and `result` is absent. */
 export type TaskOutcome<O> =

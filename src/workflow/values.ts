@@ -2,12 +2,12 @@
  * Stores and loads the values of a run: its input, its results, and the values that it receives or emits.
  */
 
-import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codecs/codec.js'
-import { encodeBy } from '../contract/codecs/codec-calls.js'
-import { InvalidOptionError } from '../contract/errors/errors.js'
-import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claim/report.js'
-import { type EncodedValue, type StoredValue, unwrapEncoded, wrapEncoded } from '../engine/store/stored-result.js'
-import { tooLarge } from './records.js'
+import { type AsyncCodec, type Codec, Encoded, encodeJson, json, LOOSE_JSON_CODEC } from '../contract/codecs/codec.ts'
+import { encodeBy } from '../contract/codecs/codec-calls.ts'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
+import { type End, MAX_REPORTED_BYTES, type Report } from '../engine/claim/report.ts'
+import { type EncodedValue, type StoredValue, unwrapEncoded, wrapEncoded } from '../engine/store/stored-result.ts'
+import { tooLarge } from './records.ts'
 
 /** Copies a value. Throws a `PayloadError` if the codec cannot hold it, and a `LimitError` if it is too large. */
 export function storeValue(

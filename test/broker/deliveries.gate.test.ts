@@ -19,8 +19,8 @@ import {
 import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { setUp } from './memory-broker.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { setUp } from './memory-broker.ts'
 
 const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
 const fails = () => Promise.reject(new Error('no'))

@@ -8,11 +8,11 @@ import { memoryBackend } from 'millrace/memory'
 import { brokerConformance } from 'millrace/testing'
 import { afterAll, describe, expect, it } from 'vitest'
 import { moveJobs } from '../../examples/brokers/from-bullmq.js'
-import { redisStream } from '../../examples/brokers/redis-streams.js'
+import { redisStream } from '../../examples/brokers/redis-streams.ts'
 import { BullQueue } from '../support/clients/bullmq.js'
-import { programOf } from '../support/examples/recipes/excerpt.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { programOf } from '../support/examples/recipes/excerpt.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 const server = await startRedis()

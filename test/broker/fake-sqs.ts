@@ -1,7 +1,7 @@
 /** A client of SQS in memory, on the fake clock. It serves for the faults that no emulator has, and for counts that need exact times. */
 import { brokerSource, type SqsOptions, sqs } from 'millrace/broker'
 import { vi } from 'vitest'
-import { pass } from '../support/fake-clock.js'
+import { pass } from '../support/fake-clock.ts'
 
 const LATENCY_MS = 20
 

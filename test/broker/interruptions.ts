@@ -17,7 +17,7 @@ import {
 } from 'millrace'
 import { BehaviorSubject, delay, filter, firstValueFrom, identity } from 'rxjs'
 import { expect } from 'vitest'
-import { gate } from '../support/wait.js'
+import { gate } from '../support/wait.ts'
 
 export const MESSAGES = 4
 

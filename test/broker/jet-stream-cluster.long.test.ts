@@ -3,8 +3,8 @@
  * the machine makes the nodes elect a leader, which may cost a message a delivery, and these tests allow that.
  */
 
-import { natsClusterRig } from '../support/broker/rigs/nats.js'
-import { outlastsCrashes, startForFile } from './promises.real-time.js'
+import { natsClusterRig } from '../support/broker/rigs/nats.ts'
+import { outlastsCrashes, startForFile } from './promises.real-time.ts'
 
 const { server, filled } = await startForFile(natsClusterRig)
 outlastsCrashes(natsClusterRig, server, filled)

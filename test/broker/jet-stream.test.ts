@@ -2,7 +2,7 @@
 import { BackendError, consume } from 'millrace'
 import { brokerSource, jetStream } from 'millrace/broker'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 const NOT_FOUND = { error: { code: 404, description: 'consumer not found' } }
 const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))

@@ -15,8 +15,8 @@ import {
 import type { BrokerSourceOptions } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { setUp } from './memory-broker.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { setUp } from './memory-broker.ts'
 
 const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
 const named = (key: string, length: number) => Array.from({ length }, (_, index) => `${key}${index}`)

@@ -1,6 +1,6 @@
 import { type Broker, type BrokerMessage, type BrokerSourceOptions, brokerSource } from 'millrace/broker'
 import { vi } from 'vitest'
-import { pass } from '../support/fake-clock.js'
+import { pass } from '../support/fake-clock.ts'
 
 /** A broker with leases and long polls, which deletes a message after `limit` deliveries. */
 export function setUp(

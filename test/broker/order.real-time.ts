@@ -4,9 +4,9 @@ import { batch, consume, type Delivery, mapPayload, mergeMap, oneAtATime, pipe, 
 import { brokerSource } from 'millrace/broker'
 import type { Observable } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, type RigQueue } from '../support/broker/rigs/rig.js'
-import { gate, until } from '../support/wait.js'
-import { LONG_LEASE_MS } from './promises.real-time.js'
+import { numbers, type RigQueue } from '../support/broker/rigs/rig.ts'
+import { gate, until } from '../support/wait.ts'
+import { LONG_LEASE_MS } from './promises.real-time.ts'
 
 type Work = (deliveries: Delivery<number> | Delivery<number>[]) => Promise<void>
 

@@ -2,8 +2,8 @@
 import { type Delivery, mergeMap, oneAtATime, pipe, route, run } from 'millrace'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { setUp } from './memory-broker.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { setUp } from './memory-broker.ts'
 
 const inFakeTime = (title: string, body: () => Promise<void>) => it(title, () => onFakeClock(body))
 const hang = ({ signal }: Delivery<string>) => new Promise((_, reject) => signal.addEventListener('abort', reject))

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { writePrograms } from '../support/examples/document-code.js'
+import { writePrograms } from '../support/examples/document-code.ts'
 
 const COMPILER = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
 const PAGES = ['nats', 'rabbitmq', 'sqs']

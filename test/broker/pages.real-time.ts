@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { bundle } from '../support/bundle.js'
-import { STEADY } from '../support/child.js'
-import { type Program, writePrograms } from '../support/examples/document-code.js'
+import { bundle } from '../support/bundle.ts'
+import { STEADY } from '../support/child.ts'
+import { type Program, writePrograms } from '../support/examples/document-code.ts'
 
 /**
  * Runs the programs in their order. A program that listens for SIGTERM gets that signal when it has printed all that it says.

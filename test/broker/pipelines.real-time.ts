@@ -20,9 +20,9 @@ import { type BrokerSourceOptions, brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import type { Observable } from 'rxjs'
 import { describe, expect, it, type TestContext, vi } from 'vitest'
-import { numbers, type RigQueue } from '../support/broker/rigs/rig.js'
-import { until } from '../support/wait.js'
-import { LONG_LEASE_MS } from './promises.real-time.js'
+import { numbers, type RigQueue } from '../support/broker/rigs/rig.ts'
+import { until } from '../support/wait.ts'
+import { LONG_LEASE_MS } from './promises.real-time.ts'
 
 const FILE = '["a","bad","b","c"]'
 

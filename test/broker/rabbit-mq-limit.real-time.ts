@@ -1,8 +1,8 @@
 /** The `delivery-limit` of a quorum queue deletes no message. */
 import { consume, type Delivery, RetryAfter } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
-import { memoryQueue } from '../support/queues.js'
-import { type Connection, declareQueue } from './rabbit-mq-queue.js'
+import { memoryQueue } from '../support/queues.ts'
+import { type Connection, declareQueue } from './rabbit-mq-queue.ts'
 
 const QUORUM = { 'x-queue-type': 'quorum' }
 const fails = () => Promise.reject(new Error('no'))

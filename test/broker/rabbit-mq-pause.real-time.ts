@@ -3,10 +3,10 @@ import { type Delivery, mergeMap, pipe, run } from 'millrace'
 import { brokerSource, rabbitMq } from 'millrace/broker'
 import { BehaviorSubject } from 'rxjs'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../src/contract/runtime/clock.js'
-import { numbers } from '../support/broker/rigs/rig.js'
-import { gate, until } from '../support/wait.js'
-import { type Connection, declareQueue } from './rabbit-mq-queue.js'
+import { REAL_CLOCK } from '../../src/contract/runtime/clock.ts'
+import { numbers } from '../support/broker/rigs/rig.ts'
+import { gate, until } from '../support/wait.ts'
+import { type Connection, declareQueue } from './rabbit-mq-queue.ts'
 
 const QUORUM = { 'x-queue-type': 'quorum', 'x-delivery-limit': 20 }
 

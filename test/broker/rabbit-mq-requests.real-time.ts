@@ -2,8 +2,8 @@
 import { consume } from 'millrace'
 import { rabbitMq } from 'millrace/broker'
 import { expect, it, vi } from 'vitest'
-import { type Connection, declareQueue } from './rabbit-mq-queue.js'
-import { consumeInTrace, traceparent } from './traces.real-time.js'
+import { type Connection, declareQueue } from './rabbit-mq-queue.ts'
+import { consumeInTrace, traceparent } from './traces.real-time.ts'
 
 export function answersRequests(connection: Connection): void {
   const declare = declareQueue.bind(undefined, connection)

@@ -3,8 +3,8 @@ import { BackendError, consume, type Delivery, InvalidOptionError, mergeMap, pip
 import { brokerSource, rabbitMq } from 'millrace/broker'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { memoryQueue } from '../support/queues.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 const terms = { leaseMs: 30_000, waitMs: 0, signal: new AbortController().signal }
 const messageOf = (body: string) => ({ content: Buffer.from(body), fields: { routingKey: 'q' }, properties: {} })

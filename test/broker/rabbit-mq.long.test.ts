@@ -1,4 +1,4 @@
-import { rabbitRig } from '../support/broker/rigs/rabbit.js'
-import { testRabbitMq } from './rabbit-mq.real-time.js'
+import { rabbitRig } from '../support/broker/rigs/rabbit.ts'
+import { testRabbitMq } from './rabbit-mq.real-time.ts'
 
 await testRabbitMq(rabbitRig, 3)

@@ -3,8 +3,8 @@ import { circuitBreaker, type Delivery, flatMapPayload, mapPayload, mergeMap, pi
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, Subject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { failsAfter, frames } from '../support/marbles/handlers.js'
-import { expectNoLostDelivery, INTERRUPTIONS } from './interruptions.js'
+import { failsAfter, frames } from '../support/marbles/handlers.ts'
+import { expectNoLostDelivery, INTERRUPTIONS } from './interruptions.ts'
 
 const broker = { onWarning() {} }
 const quietly = { onFailure() {} }

@@ -22,9 +22,9 @@ import { memoryBackend } from 'millrace/memory'
 import { brokerConformance, cancelSweep, marbles } from 'millrace/testing'
 import { delay, of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { openQueueOf } from '../../src/engine/store/open-queue.js'
-import { queueBroker } from '../../src/testing/broker/queue-broker.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { openQueueOf } from '../../src/engine/store/open-queue.ts'
+import { queueBroker } from '../../src/testing/broker/queue-broker.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 const takes =
   (frames: number) =>

@@ -3,10 +3,10 @@ import { consume, type Delivery, deadLetter, mergeMap, pipe, Queue, retryLater, 
 import { brokerSource, sqs } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { numbers } from '../support/broker/rigs/rig.js'
-import { openSqs, type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.js'
-import { pause } from '../support/real-time.js'
-import { passesFifoBatchCases } from './sqs-fifo-batch.real-time.js'
+import { numbers } from '../support/broker/rigs/rig.ts'
+import { openSqs, type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.ts'
+import { pause } from '../support/real-time.ts'
+import { passesFifoBatchCases } from './sqs-fifo-batch.real-time.ts'
 
 const untilEmpty = { until: 'empty' } as const
 const fails = () => Promise.reject(new Error('no'))

@@ -2,9 +2,9 @@ import { consume } from 'millrace'
 import { brokerSource, sqs } from 'millrace/broker'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../src/contract/runtime/clock.js'
-import { onFakeClock } from '../support/fake-clock.js'
-import { fakeSqs } from './fake-sqs.js'
+import { REAL_CLOCK } from '../../src/contract/runtime/clock.ts'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { fakeSqs } from './fake-sqs.ts'
 
 describe('the deletes of a standard queue', () => {
   /** Each handler ends in a callback of its own. */

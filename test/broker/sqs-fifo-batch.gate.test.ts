@@ -1,11 +1,11 @@
 import { batch, consume, type Delivery, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
-import { seeded } from '../../conformance/wait.js'
-import { REAL_CLOCK, sleep } from '../../src/contract/runtime/clock.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { scaled } from '../support/scale.js'
-import { fakeSqs } from './fake-sqs.js'
-import { watchOrder } from './group-order.js'
+import { seeded } from '../../conformance/wait.ts'
+import { REAL_CLOCK, sleep } from '../../src/contract/runtime/clock.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { scaled } from '../support/scale.ts'
+import { fakeSqs } from './fake-sqs.ts'
+import { watchOrder } from './group-order.ts'
 
 type Work = (delivery: Delivery<number>) => unknown
 

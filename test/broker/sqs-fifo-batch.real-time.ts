@@ -2,11 +2,11 @@
 import { batch, consume, type Delivery, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { brokerSource, sqs } from 'millrace/broker'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers } from '../support/broker/rigs/rig.js'
-import { type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.js'
-import { gate, until } from '../support/wait.js'
-import { watchOrder } from './group-order.js'
-import { LONG_LEASE_MS } from './promises.real-time.js'
+import { numbers } from '../support/broker/rigs/rig.ts'
+import { type SqsQueue, setRedrive } from '../support/broker/rigs/sqs.ts'
+import { gate, until } from '../support/wait.ts'
+import { watchOrder } from './group-order.ts'
+import { LONG_LEASE_MS } from './promises.real-time.ts'
 
 type Open = (name: string, bodies: readonly string[], groups?: number) => Promise<SqsQueue>
 

@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { devNull } from 'node:os'
 import { expect, it, onTestFinished } from 'vitest'
 import { isMissing, MOTO } from '../../scripts/programs.js'
-import { MOTO_STOPS, motoRig, openSqs } from '../support/broker/rigs/sqs.js'
-import { runsPage } from './pages.real-time.js'
-import { runsPipelines } from './pipelines.real-time.js'
-import { keepsPromises } from './promises.real-time.js'
-import { passesSqsCases } from './sqs-cases.real-time.js'
-import { consumeInTrace, traceparent } from './traces.real-time.js'
+import { MOTO_STOPS, motoRig, openSqs } from '../support/broker/rigs/sqs.ts'
+import { runsPage } from './pages.real-time.ts'
+import { runsPipelines } from './pipelines.real-time.ts'
+import { keepsPromises } from './promises.real-time.ts'
+import { passesSqsCases } from './sqs-cases.real-time.ts'
+import { consumeInTrace, traceparent } from './traces.real-time.ts'
 
 if (isMissing(MOTO)) it.skip('moto is not installed', () => {})
 else {

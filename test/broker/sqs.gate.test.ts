@@ -1,8 +1,8 @@
 import { BackendError, consume, type Delivery, mergeMap, pipe, RetryAfter, retryLater, run } from 'millrace'
 import { sqs } from 'millrace/broker'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { fakeSqs } from './fake-sqs.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { fakeSqs } from './fake-sqs.ts'
 
 const HOUR_MS = 3_600_000
 const never = () => new Promise(() => {})

@@ -1,10 +1,10 @@
 import { batch, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { numbers } from '../support/broker/rigs/rig.js'
-import { openSqs, sqsRig } from '../support/broker/rigs/sqs.js'
-import { keepsPromises, LONG_LEASE_MS } from './promises.real-time.js'
-import { passesSqsCases } from './sqs-cases.real-time.js'
+import { numbers } from '../support/broker/rigs/rig.ts'
+import { openSqs, sqsRig } from '../support/broker/rigs/sqs.ts'
+import { keepsPromises, LONG_LEASE_MS } from './promises.real-time.ts'
+import { passesSqsCases } from './sqs-cases.real-time.ts'
 
 const { port } = await keepsPromises(sqsRig)
 passesSqsCases(port)

@@ -3,7 +3,7 @@ import { collect, type Delivery, deadLetter, mergeMap, pipe, RetryAfter, retryLa
 import { marbles } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { crash, failsAfter, takes } from '../support/marbles/handlers.js'
+import { crash, failsAfter, takes } from '../support/marbles/handlers.ts'
 
 const broker = { onWarning: () => {} }
 const later = retryLater({ baseMs: 3, factor: 1, jitter: 0 })

@@ -4,8 +4,8 @@ import { consume, type Delivery } from 'millrace'
 import { type Broker, brokerSource } from 'millrace/broker'
 import { openTelemetry } from 'millrace/otel'
 import { expect } from 'vitest'
-import { startSdk } from '../support/otel/sdk.js'
-import { LONG_LEASE_MS } from './promises.real-time.js'
+import { startSdk } from '../support/otel/sdk.ts'
+import { LONG_LEASE_MS } from './promises.real-time.ts'
 
 const PRODUCER = { traceId: '7e57ab1e7e57ab1e7e57ab1e7e57ab1e', spanId: '00000000000000a1' }
 export const traceparent = `00-${PRODUCER.traceId}-${PRODUCER.spanId}-01`

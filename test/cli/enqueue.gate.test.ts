@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { BackendUnavailableError, bytes, Queue, Topic } from 'millrace'
 import { expect, it, vi } from 'vitest'
-import { messagesOf, millrace, openStore } from '../support/cli/in-process.js'
+import { messagesOf, millrace, openStore } from '../support/cli/in-process.ts'
 
 async function withLines(lines: readonly string[], options = {}) {
   const store = await openStore(options)

@@ -1,7 +1,7 @@
 /** The subcommands follow a letter that `deadLetter({ to })` has moved. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.js'
-import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../support/diagnosis/routed.js'
+import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../support/diagnosis/routed.ts'
 
 async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
   const { url, backend } = await openStore()

@@ -1,8 +1,8 @@
 /** The command reads and prints odd ids and long listings, and shows no password. */
 import { bytes, consume } from 'millrace'
 import { afterAll, expect, it } from 'vitest'
-import { bury, millrace, openStore } from '../support/cli/in-process.js'
-import { reservePort } from '../support/servers/free-ports.js'
+import { bury, millrace, openStore } from '../support/cli/in-process.ts'
+import { reservePort } from '../support/servers/free-ports.ts'
 
 const unused = await reservePort()
 afterAll(() => unused.release())

@@ -1,6 +1,6 @@
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../support/cli/in-process.js'
+import { millrace, openStore } from '../support/cli/in-process.ts'
 
 const SETTINGS = { perKey: { concurrency: 2 }, rate: { limit: 2, perMs: 1_000, perKey: true } }
 

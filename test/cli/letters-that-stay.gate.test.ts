@@ -1,7 +1,7 @@
 /** A queue has a dead letter of its own and routed ones. No subcommand reports the one kind as if it were all. */
 import { expect, it } from 'vitest'
-import { bury, messagesOf, millrace, openStore, paste } from '../support/cli/in-process.js'
-import { refuseOrders } from '../support/diagnosis/routed.js'
+import { bury, messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
 
 async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
   const { url, backend } = await openStore()

@@ -1,7 +1,7 @@
 import { drain, mergeMap, pipe, RetryAfter, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../support/cli/in-process.js'
-import { until } from '../support/wait.js'
+import { millrace, openStore } from '../support/cli/in-process.ts'
+import { until } from '../support/wait.ts'
 
 it('limit shows the cooldown of a key, and lets its worker go on', async () => {
   const { url, backend, queue } = await openStore({ onWarning() {} })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { commandLine } from '../../src/cli/output.js'
+import { commandLine } from '../../src/cli/output.ts'
 
 describe('a command to copy', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../support/cli/in-process.js'
+import { millrace, openStore, paste } from '../support/cli/in-process.ts'
 
 async function withFailedJobs() {
   const store = await openStore({ history: { keepMs: 60_000 } })

@@ -1,6 +1,6 @@
 import { broadcast, mergeMap, pipe, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../support/cli/in-process.js'
+import { millrace, openStore, paste } from '../support/cli/in-process.ts'
 
 it('status draws the pipeline of all workers, and has no row for their reports', async () => {
   const { url, queue } = await openStore()

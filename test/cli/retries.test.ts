@@ -1,6 +1,6 @@
 /** The subcommand retries. */
 import { describe, expect, it } from 'vitest'
-import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.js'
+import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
 
 const HOUR_MS = 3_600_000
 const ERRORS = { a: 'HTTP 401 for order-1', b: 'HTTP 401 for order-2', c: 'declined', d: 'declined twice\u001b[2J' }

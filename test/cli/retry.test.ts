@@ -1,9 +1,9 @@
 /** Sends routed letters back, and repairs payloads. */
 import { bytes } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { bury, messagesOf, millrace, openStore, paste } from '../support/cli/in-process.js'
-import { failAll } from '../support/queue/letters/routing.js'
-import { queueOn } from '../support/queues.js'
+import { bury, messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { failAll } from '../support/queue/letters/routing.ts'
+import { queueOn } from '../support/queues.ts'
 
 const ERRORS = { '-a': 'declined', b: 'declined', c: 'declined twice' }
 

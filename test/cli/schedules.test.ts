@@ -1,6 +1,6 @@
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../support/cli/in-process.js'
+import { millrace, openStore } from '../support/cli/in-process.ts'
 
 it('pauses and resumes a schedule, and lists one that has ended', async () => {
   const { url, backend, queue } = await openStore()

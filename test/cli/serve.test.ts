@@ -4,9 +4,9 @@ import { type Backend, BackendUnavailableError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type ServeOptions, serveStore } from '../../src/cli/serve.js'
-import { watchMemory } from '../support/http/monitor/rig.js'
-import { gate, tick } from '../support/wait.js'
+import { type ServeOptions, serveStore } from '../../src/cli/serve.ts'
+import { watchMemory } from '../support/http/monitor/rig.ts'
+import { gate, tick } from '../support/wait.ts'
 
 beforeEach(() => void vi.stubEnv('MILLRACE_KEY', undefined))
 afterEach(() => {

@@ -1,6 +1,6 @@
 /** `status` watches a queue with a backlog for two seconds. */
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../support/cli/in-process.js'
+import { millrace, openStore } from '../support/cli/in-process.ts'
 
 it('prints the findings of one cause as one trouble, with the gravest severity and the remedy of the cause', async () => {
   const { url, queue } = await openStore()

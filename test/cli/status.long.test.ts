@@ -1,11 +1,11 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../support/cli/in-process.js'
-import { failKeys } from '../support/diagnosis/failing-keys.js'
-import { outage, shop } from '../support/diagnosis/shop.js'
-import { upTo } from '../support/pipelines.js'
-import { until } from '../support/wait.js'
+import { millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { failKeys } from '../support/diagnosis/failing-keys.ts'
+import { outage, shop } from '../support/diagnosis/shop.ts'
+import { upTo } from '../support/pipelines.ts'
+import { until } from '../support/wait.ts'
 
 it('prints the troubles under an unchanged table, the gravest first, each with a line that mends it', async () => {
   const { url, backend, queue } = await openStore()

@@ -1,7 +1,7 @@
 /** The verbs that find a trouble of a queue and mend it. */
 import { describe, expect, it } from 'vitest'
-import { outageLine } from '../../src/engine/store/stored-wait.js'
-import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.js'
+import { outageLine } from '../../src/engine/store/stored-wait.ts'
+import { messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
 
 describe('retry', () => {
   it('is the line that why offers for a hung, a delayed and a dead message', async () => {

@@ -4,9 +4,9 @@ import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { bury, openStore } from '../support/cli/in-process.js'
-import { bundleCommand, start } from '../support/cli/running.js'
-import { startStores } from '../support/releases/stores/stores.js'
+import { bury, openStore } from '../support/cli/in-process.ts'
+import { bundleCommand, start } from '../support/cli/running.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
 
 const [{ program, millrace, atTerminal }, { written }] = await Promise.all([bundleCommand(), startStores()])
 

@@ -2,11 +2,11 @@
 import { Outage } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../support/cli/in-process.js'
-import { failKeys, waitOutOutage } from '../support/diagnosis/failing-keys.js'
-import { refuseOrders } from '../support/diagnosis/routed.js'
-import { shop, workOn } from '../support/diagnosis/shop.js'
-import { until } from '../support/wait.js'
+import { millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { failKeys, waitOutOutage } from '../support/diagnosis/failing-keys.ts'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
+import { shop, workOn } from '../support/diagnosis/shop.ts'
+import { until } from '../support/wait.ts'
 
 const untilWaiting = (order: Workflow) => until('it waits', async () => (await order.status('a'))?.steps.length === 1)
 

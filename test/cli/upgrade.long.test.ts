@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { millrace } from '../support/cli/in-process.js'
-import { KINDS, startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { millrace } from '../support/cli/in-process.ts'
+import { KINDS, startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -8,7 +8,7 @@
 import type { QueueOptions } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { bury, millrace, openStore } from '../support/cli/in-process.js'
+import { bury, millrace, openStore } from '../support/cli/in-process.ts'
 
 const HOUR_MS = 3_600_000
 

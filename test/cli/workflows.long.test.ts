@@ -2,10 +2,10 @@
 import { type Backend, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { shellWord } from '../../src/contract/text/safe-text.js'
-import { millrace } from '../support/cli/in-process.js'
-import { KINDS, startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { shellWord } from '../../src/contract/text/safe-text.ts'
+import { millrace } from '../support/cli/in-process.ts'
+import { KINDS, startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Alarm, REAL_CLOCK } from '../../src/contract/runtime/clock.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { Alarm, REAL_CLOCK } from '../../src/contract/runtime/clock.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 it('a timer for a past instant gets no negative delay, of which Node would warn', () => {
   const native = vi.spyOn(globalThis, 'setTimeout')

@@ -11,8 +11,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { Task, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { expectStats, memoryQueue, queueOn } from '../support/queues.ts'
 
 aroundEach(onFakeClock)
 

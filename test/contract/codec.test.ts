@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { consume, deadLetter, json, pipe } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { memoryQueue, queueOn } from '../support/queues.js'
+import { memoryQueue, queueOn } from '../support/queues.ts'
 
 const textOf = (value: unknown) => Buffer.from(json().encode(value)).toString()
 const nested = (depth: number, inner = '1') => `${'{"a":'.repeat(depth)}${inner}${'}'.repeat(depth)}`

@@ -3,8 +3,8 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { lastValueFrom, mergeMap, Observable } from 'rxjs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
-import { frames } from '../support/marbles/handlers.js'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { frames } from '../support/marbles/handlers.ts'
 
 // A library, a bundler or a hot reload loads every module once more.
 vi.resetModules()

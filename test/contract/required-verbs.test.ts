@@ -3,9 +3,9 @@ import { type Backend, drain, mergeMap, pipe, Queue, rateLimit, Topic, Unsupport
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { FALLBACKS } from '../../src/contract/driver/whole-driver.js'
-import { onFakeClock } from '../support/fake-clock.js'
-import { lacking } from '../support/lacking.js'
+import { FALLBACKS } from '../../src/contract/driver/whole-driver.ts'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { lacking } from '../support/lacking.ts'
 
 type Call = (queue: Queue<string>, backend: Backend) => unknown
 

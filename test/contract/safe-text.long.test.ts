@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { describeName, shellWord } from '../../src/contract/text/safe-text.js'
+import { describeName, shellWord } from '../../src/contract/text/safe-text.ts'
 
 it('a shell reads each name back as it is', async () => {
   const sign = fc.oneof(

@@ -7,7 +7,7 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
-import { printable } from '../../src/contract/text/safe-text.js'
+import { printable } from '../../src/contract/text/safe-text.ts'
 
 const SECRET = 's3cr3t'
 const url = `redis://ada:${SECRET}@127.0.0.1:1`

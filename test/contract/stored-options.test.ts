@@ -4,7 +4,7 @@ import { type EnqueueOptions, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { openStore } from '../support/cli/in-process.js'
+import { openStore } from '../support/cli/in-process.ts'
 
 function open() {
   const backend = memoryBackend()

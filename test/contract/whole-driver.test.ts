@@ -4,8 +4,8 @@ import type { QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { lacksVerb, openDriver } from '../../src/contract/driver/whole-driver.js'
-import { lacking } from '../support/lacking.js'
+import { lacksVerb, openDriver } from '../../src/contract/driver/whole-driver.ts'
+import { lacking } from '../support/lacking.ts'
 
 const OWNER = { close: async () => {} }
 

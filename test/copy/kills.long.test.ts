@@ -2,13 +2,13 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { bundleCommand, start } from '../support/cli/running.js'
-import { DriverClient } from '../support/driver-client.js'
-import { startStores } from '../support/releases/stores/stores.js'
-import { scaled } from '../support/scale.js'
-import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
-import { until } from '../support/wait.js'
-import { DAY_MS } from './shop.js'
+import { bundleCommand, start } from '../support/cli/running.ts'
+import { DriverClient } from '../support/driver-client.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
+import { scaled } from '../support/scale.ts'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.ts'
+import { until } from '../support/wait.ts'
+import { DAY_MS } from './shop.ts'
 
 ignorePostgresStalls()
 

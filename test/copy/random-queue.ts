@@ -1,10 +1,10 @@
 /** Fills a queue by the verbs of producers and workers, with each kind of message and with odd text. */
 import type { Backend } from 'millrace'
 import { type Claim, DEFAULT_SETTINGS, type NewMessage, type SharedSettings } from 'millrace/driver'
-import { DriverClient } from '../support/driver-client.js'
-import type { Random } from '../support/random.js'
-import { until } from '../support/wait.js'
-import { DAY_MS } from './shop.js'
+import { DriverClient } from '../support/driver-client.ts'
+import type { Random } from '../support/random.ts'
+import { until } from '../support/wait.ts'
+import { DAY_MS } from './shop.ts'
 
 const PIECES = [
   ...'aZ0 \0\n\t\x7f\\\'"$%{}:/*?é☃😀\uFFFD\uFEFF\u2028',

@@ -1,13 +1,13 @@
 /** Random stores go through `millrace copy` in all directions. The seed of a queue begins its name. */
 import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace } from '../support/cli/in-process.js'
-import { DriverClient } from '../support/driver-client.js'
-import { Random } from '../support/random.js'
-import { startStores, WORKFLOW_KINDS } from '../support/releases/stores/stores.js'
-import { scaled } from '../support/scale.js'
-import { ignorePostgresStalls } from '../support/servers/postgres/stalls.js'
-import { fillAtRandom, nameOf } from './random-queue.js'
+import { millrace } from '../support/cli/in-process.ts'
+import { DriverClient } from '../support/driver-client.ts'
+import { Random } from '../support/random.ts'
+import { startStores, WORKFLOW_KINDS } from '../support/releases/stores/stores.ts'
+import { scaled } from '../support/scale.ts'
+import { ignorePostgresStalls } from '../support/servers/postgres/stalls.ts'
+import { fillAtRandom, nameOf } from './random-queue.ts'
 
 ignorePostgresStalls()
 

@@ -2,8 +2,8 @@
 import { type Backend, bytes, Queue, Topic } from 'millrace'
 import type { ExportedMessage } from 'millrace/driver'
 import { Schedules, Workflow } from 'millrace/workflow'
-import { DriverClient } from '../support/driver-client.js'
-import { until } from '../support/wait.js'
+import { DriverClient } from '../support/driver-client.ts'
+import { until } from '../support/wait.ts'
 
 export const DAY_MS = 86_400_000
 

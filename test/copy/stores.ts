@@ -1,7 +1,7 @@
 /** A source and a target, both SQLite files. */
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, onTestFinished } from 'vitest'
-import { millrace, openStore } from '../support/cli/in-process.js'
+import { millrace, openStore } from '../support/cli/in-process.ts'
 
 export async function openStores() {
   const source = await openStore()

@@ -3,11 +3,11 @@ import { Queue, Topic } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { copyStore } from '../../src/copy/copy.js'
-import { millrace } from '../support/cli/in-process.js'
-import { DriverClient } from '../support/driver-client.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { openStores, refusal } from './stores.js'
+import { copyStore } from '../../src/copy/copy.ts'
+import { millrace } from '../support/cli/in-process.ts'
+import { DriverClient } from '../support/driver-client.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { openStores, refusal } from './stores.ts'
 
 ignoreStalls()
 

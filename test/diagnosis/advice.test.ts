@@ -1,8 +1,8 @@
 import { bytes, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { adviseOnMessage } from '../../src/diagnosis/advice.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { adviseOnMessage } from '../../src/diagnosis/advice.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 function open(options = {}) {
   const backend = memoryBackend()

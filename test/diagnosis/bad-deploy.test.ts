@@ -2,10 +2,10 @@
 import { Outage } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
-import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { on } from '../support/workflow/world.js'
+import { adviseOnRun } from '../../src/diagnosis/run-advice.ts'
+import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { on } from '../support/workflow/world.ts'
 
 aroundEach(onFakeClock)
 

@@ -3,7 +3,7 @@ import { circuitBreaker, type Finding, mergeMap, Queue, runWorker } from 'millra
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../support/pipelines.js'
+import { upTo, wait } from '../support/pipelines.ts'
 
 const noProgram = () => wait(10).then(() => Promise.reject(new Error('spawn ffmpeg ENOENT')))
 const taking = (ms: number) => () => wait(ms)

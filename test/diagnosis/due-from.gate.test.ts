@@ -1,8 +1,8 @@
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { onDriver } from '../../src/diagnosis/open.js'
-import { KINDS, startStores } from '../support/releases/stores/stores.js'
+import { onDriver } from '../../src/diagnosis/open.ts'
+import { KINDS, startStores } from '../support/releases/stores/stores.ts'
 
 const HOUR_MS = 3_600_000
 const { empty } = await startStores({ withPostgres: true })

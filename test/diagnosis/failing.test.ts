@@ -1,8 +1,8 @@
 /** The finding `failing` on queues that real consumers work on, in virtual time. */
 import { describe, expect, it } from 'vitest'
-import { failKeys } from '../support/diagnosis/failing-keys.js'
-import { frames } from '../support/marbles/handlers.js'
-import { MINUTE, SECOND, scene } from './scene.js'
+import { failKeys } from '../support/diagnosis/failing-keys.ts'
+import { frames } from '../support/marbles/handlers.ts'
+import { MINUTE, SECOND, scene } from './scene.ts'
 
 describe('failing', () => {
   const fail = ({ id }) => Promise.reject(new Error(id === 'job-4' ? 'out of paper' : `no address for ${id}`))

@@ -3,10 +3,10 @@ import { consume, Queue, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { openQueueOf } from '../../src/engine/store/open-queue.js'
-import { frames } from '../support/marbles/handlers.js'
-import { MINUTE, SECOND, scene } from './scene.js'
-import { watch } from './watch.js'
+import { openQueueOf } from '../../src/engine/store/open-queue.ts'
+import { frames } from '../support/marbles/handlers.ts'
+import { MINUTE, SECOND, scene } from './scene.ts'
+import { watch } from './watch.ts'
 
 const never = () => new Promise(() => {})
 

@@ -3,7 +3,7 @@ import { batch, bulkhead, drawReport, type FlowReport, mergeMap, pipe, Queue, ra
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../support/pipelines.ts'
 
 const slow = mergeMap(worker(2_000), 2)
 const clicks = (source) => pipe(source, batch({ size: 50, withinMs: 100 }), mergeMap(worker(1), 1))

@@ -2,8 +2,8 @@
 import { BackendUnavailableError, Queue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { intercepted } from '../support/intercepted.js'
-import { upTo, wait } from '../support/pipelines.js'
+import { intercepted } from '../support/intercepted.ts'
+import { upTo, wait } from '../support/pipelines.ts'
 
 /** The worker `old` fails a backlog, and is idle afterwards. After `kill` the store keeps its last report. */
 function badDeploy(play) {

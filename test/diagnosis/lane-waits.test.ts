@@ -3,7 +3,7 @@ import { flatMapPayload, mergeMap, Queue, RetryAfter, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../support/pipelines.js'
+import { stopAt, upTo, wait } from '../support/pipelines.ts'
 
 it.each([
   ['a part', [flatMapPayload(() => upTo(9))], undefined, ' It has 3 parts done.'],

@@ -1,10 +1,10 @@
 import type { Backend } from 'millrace'
 import { expect, it } from 'vitest'
-import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { shop, startAll } from '../support/diagnosis/shop.js'
-import { startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { viewOf } from '../support/workflow/world.js'
+import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.ts'
+import { shop, startAll } from '../support/diagnosis/shop.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { viewOf } from '../support/workflow/world.ts'
 
 ignoreStalls()
 

@@ -2,10 +2,10 @@
 import { BackendUnavailableError, merge, mergeMap, Queue, RetryAfter, runWorker } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { readPipelines } from '../../src/diagnosis/pipelines.js'
-import { onDriver } from '../../src/diagnosis/store/reader.js'
-import { intercepted } from '../support/intercepted.js'
-import { upTo, wait } from '../support/pipelines.js'
+import { readPipelines } from '../../src/diagnosis/pipelines.ts'
+import { onDriver } from '../../src/diagnosis/store/reader.ts'
+import { intercepted } from '../support/intercepted.ts'
+import { upTo, wait } from '../support/pipelines.ts'
 
 const refuse = () => Promise.reject(Object.assign(new Error('down'), { code: 'ECONNREFUSED' }))
 const hang = () => new Promise(() => {})

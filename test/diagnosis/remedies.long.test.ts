@@ -4,7 +4,7 @@
  */
 import { type Finding, oneAtATime, RetryAfter } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { bannersOf } from '../../src/diagnosis/banners.js'
+import { bannersOf } from '../../src/diagnosis/banners.ts'
 import {
   type Deployment,
   forAcme,
@@ -13,8 +13,8 @@ import {
   refuse,
   taking,
   withDeployment,
-} from '../support/diagnosis/deployment.js'
-import { upTo, wait } from '../support/pipelines.js'
+} from '../support/diagnosis/deployment.ts'
+import { upTo, wait } from '../support/pipelines.ts'
 
 const HEALTHY = { call: taking(200) }
 

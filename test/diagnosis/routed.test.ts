@@ -1,7 +1,7 @@
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { refuseOrders, setRowAside } from '../support/diagnosis/routed.js'
+import { refuseOrders, setRowAside } from '../support/diagnosis/routed.ts'
 
 const inVirtualTime = (body: () => Promise<void>) => () => marbles(body, { maxFrames: 60_000 })
 

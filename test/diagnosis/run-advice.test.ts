@@ -1,12 +1,12 @@
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, expect, it } from 'vitest'
-import { onRecords } from '../../src/diagnosis/open.js'
-import { adviseOnRun } from '../../src/diagnosis/run-advice.js'
-import { retryFailedRun } from '../../src/steering/retry-runs.js'
-import { retryStep } from '../../src/steering/retry-step.js'
-import { shop, workOn } from '../support/diagnosis/shop.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { onRecords } from '../../src/diagnosis/open.ts'
+import { adviseOnRun } from '../../src/diagnosis/run-advice.ts'
+import { retryFailedRun } from '../../src/steering/retry-runs.ts'
+import { retryStep } from '../../src/steering/retry-step.ts'
+import { shop, workOn } from '../support/diagnosis/shop.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { clockOf } from '../../src/contract/runtime/clock.js'
-import { diagnoseQueue } from '../../src/diagnosis/sampling.js'
-import { watchMemory } from '../support/http/monitor/rig.js'
+import { clockOf } from '../../src/contract/runtime/clock.ts'
+import { diagnoseQueue } from '../../src/diagnosis/sampling.ts'
+import { watchMemory } from '../support/http/monitor/rig.ts'
 
 it.each([
   { readMs: 0, arrivals: 0, samples: 5 },

@@ -1,7 +1,7 @@
 import { consume, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { frames } from '../support/marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.ts'
 
 export const SECOND = 1_000
 export const MINUTE = 60_000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { semaphore } from '../../src/diagnosis/store/semaphore.js'
+import { semaphore } from '../../src/diagnosis/store/semaphore.ts'
 
 it('runs so many at once, and frees the permit of a failure too', async () => {
   const withPermit = semaphore(2)

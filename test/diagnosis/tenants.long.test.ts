@@ -3,9 +3,9 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { Outcomes } from '../../src/engine/observe/outcomes.js'
-import { hang, type Plan, refuse, taking, withDeployment } from '../support/diagnosis/deployment.js'
-import { upTo, wait } from '../support/pipelines.js'
+import { Outcomes } from '../../src/engine/observe/outcomes.ts'
+import { hang, type Plan, refuse, taking, withDeployment } from '../support/diagnosis/deployment.ts'
+import { upTo, wait } from '../support/pipelines.ts'
 
 const NOTE = { code: 'failing', severity: 'note', sentence: expect.stringMatching(/^Key "acme" has failed for/) }
 const saying = (words: RegExp) => ({ sentence: expect.stringMatching(words) })

@@ -1,7 +1,7 @@
 import { aroundEach, expect, it } from 'vitest'
-import { trafficBetween } from '../../src/diagnosis/trend.js'
-import { onFakeClock } from '../support/fake-clock.js'
-import { memoryQueue } from '../support/queues.js'
+import { trafficBetween } from '../../src/diagnosis/trend.ts'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 aroundEach(onFakeClock)
 

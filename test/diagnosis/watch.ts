@@ -1,7 +1,7 @@
-import { type Details, readDetails, type Sample } from '../../src/diagnosis/evidence.js'
-import { findingsOf } from '../../src/diagnosis/findings.js'
-import { openQueueOf } from '../../src/engine/store/open-queue.js'
-import { frames } from '../support/marbles/handlers.js'
+import { type Details, readDetails, type Sample } from '../../src/diagnosis/evidence.ts'
+import { findingsOf } from '../../src/diagnosis/findings.ts'
+import { openQueueOf } from '../../src/engine/store/open-queue.ts'
+import { frames } from '../support/marbles/handlers.ts'
 
 /** Samples as the dashboard does, and answers the last findings. */
 export async function watch(queue, seconds) {

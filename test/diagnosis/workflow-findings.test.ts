@@ -1,9 +1,9 @@
 import { memoryBackend } from 'millrace/memory'
 import { NonRetryableError, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.js'
-import { shop, startAll, workOn } from '../support/diagnosis/shop.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.ts'
+import { shop, startAll, workOn } from '../support/diagnosis/shop.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 aroundEach(onFakeClock)
 

@@ -12,7 +12,7 @@ import {
 } from 'millrace'
 import { bufferCount } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, upTo, wait, worker } from '../support/pipelines.js'
+import { numbers, upTo, wait, worker } from '../support/pipelines.ts'
 import {
   FAILURES,
   inHours,
@@ -24,9 +24,9 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../support/service-outages/kit.js'
-import { fileOf } from '../support/splits/kit.js'
-import { inVirtualTime } from '../support/workflow/world.js'
+} from '../support/service-outages/kit.ts'
+import { fileOf } from '../support/splits/kit.ts'
+import { inVirtualTime } from '../support/workflow/world.ts'
 
 it.each([
   ['an attempt', () => {}, 2],

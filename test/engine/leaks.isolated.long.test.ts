@@ -7,7 +7,7 @@ import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { gate, tick } from '../support/wait.js'
+import { gate, tick } from '../support/wait.ts'
 
 setFlagsFromString('--expose-gc')
 // Otherwise the forced collections drop megabytes of compiled code, which comes back in later rounds.

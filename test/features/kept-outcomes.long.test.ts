@@ -6,10 +6,10 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, describe, expect, it } from 'vitest'
-import { queueOn } from '../support/queues.js'
-import { startEtcd } from '../support/servers/etcd-server.js'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
+import { queueOn } from '../support/queues.ts'
+import { startEtcd } from '../support/servers/etcd-server.ts'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
 
 const [redis, postgres, etcd] = await Promise.all([startRedis(), startPostgres(), startEtcd()])
 const BACKENDS = [

@@ -3,8 +3,8 @@ import { json, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { served } from '../support/http/client.js'
-import { memoryQueue } from '../support/queues.js'
+import { served } from '../support/http/client.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 const YEAR_MS = 365 * 86_400_000
 

@@ -10,7 +10,7 @@ import { observeQueues, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { startSdk } from '../support/otel/sdk.js'
+import { startSdk } from '../support/otel/sdk.ts'
 
 const [CARD, PASSWORD] = ['card4242', 'hunter2']
 const flip = (bytes) => Uint8Array.from(bytes, (byte) => byte ^ 0xaa)

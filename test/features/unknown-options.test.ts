@@ -7,8 +7,8 @@ import { observeQueues } from 'millrace/otel'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { filled, memoryQueue } from '../support/queues.js'
-import { readSnapshot } from '../support/releases/surface/entries.js'
+import { filled, memoryQueue } from '../support/queues.ts'
+import { readSnapshot } from '../support/releases/surface/entries.ts'
 
 type Use = (instance: object) => Promise<void>
 

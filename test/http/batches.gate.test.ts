@@ -1,11 +1,11 @@
 import { type QueueOptions, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { refusal, served, socketPair, tokensOf, untilNoConsumer, untilWaiting } from '../support/http/client.js'
-import { opened } from '../support/http/mounted/mounts.js'
-import { expectStats, filled, memoryQueue } from '../support/queues.js'
-import { until } from '../support/wait.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { refusal, served, socketPair, tokensOf, untilNoConsumer, untilWaiting } from '../support/http/client.ts'
+import { opened } from '../support/http/mounted/mounts.ts'
+import { expectStats, filled, memoryQueue } from '../support/queues.ts'
+import { until } from '../support/wait.ts'
 
 const LEASE_LOST = { code: 'ERR_MILLRACE_LEASE_LOST' }
 const idsOf = (messages: readonly { id?: unknown }[]) => messages.map(({ id }) => id)

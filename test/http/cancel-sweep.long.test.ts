@@ -3,11 +3,11 @@ import { memoryBackend } from 'millrace/memory'
 import { redisBackend } from 'millrace/redis'
 import { type Fault, faultyBackend } from 'millrace/testing'
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import { served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.js'
-import { expectStats, queueOn } from '../support/queues.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { gate, tick, until } from '../support/wait.js'
+import { served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.ts'
+import { expectStats, queueOn } from '../support/queues.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { gate, tick, until } from '../support/wait.ts'
 
 ignoreStalls()
 

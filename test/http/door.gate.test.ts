@@ -5,9 +5,9 @@ import { BackendUnavailableError, Queue, Topic } from 'millrace'
 import type { HttpAccess } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, vi } from 'vitest'
-import { refusal, served, socketPair } from '../support/http/client.js'
-import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.js'
-import { until } from '../support/wait.js'
+import { refusal, served, socketPair } from '../support/http/client.ts'
+import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.ts'
+import { until } from '../support/wait.ts'
 
 const hasKey = ({ request }: HttpAccess) => request.headers.get('authorization') === 'Bearer se+sa/me=='
 

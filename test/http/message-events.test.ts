@@ -2,9 +2,9 @@ import { BackendUnavailableError, consume, InvalidOptionError, json, Topic } fro
 import { messageEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { memoryQueue } from '../support/queues.js'
-import { tick, until } from '../support/wait.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { memoryQueue } from '../support/queues.ts'
+import { tick, until } from '../support/wait.ts'
 
 const AS_EVENT_SOURCE = { headers: { accept: 'text/event-stream' } }
 

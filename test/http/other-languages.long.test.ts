@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { served } from '../support/http/client.js'
-import { queueOn } from '../support/queues.js'
+import { served } from '../support/http/client.ts'
+import { queueOn } from '../support/queues.ts'
 
 const WORKER = fileURLToPath(new URL('../../examples/http-worker.py', import.meta.url))
 

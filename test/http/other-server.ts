@@ -1,7 +1,7 @@
 /** Serves one queue in a process of its own, and sends its URL to the test. */
 import { Queue } from 'millrace'
 import { serve } from 'millrace/http'
-import { backendOf } from '../support/http/backends.js'
+import { backendOf } from '../support/http/backends.ts'
 import '../support/children/steady-timers.js'
 
 const [store = '', address = '', name = ''] = process.argv.slice(2)

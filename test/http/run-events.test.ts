@@ -3,9 +3,9 @@ import { type DashboardOptions, dashboard, runEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { workOn } from '../support/diagnosis/shop.js'
-import { memoryQueue } from '../support/queues.js'
-import { until } from '../support/wait.js'
+import { workOn } from '../support/diagnosis/shop.ts'
+import { memoryQueue } from '../support/queues.ts'
+import { until } from '../support/wait.ts'
 
 /** The run `r` fails once, emits a value, and waits. The dashboard lacks its codec. */
 async function startAgent(options: Partial<DashboardOptions> = {}) {

@@ -2,10 +2,10 @@ import { once } from 'node:events'
 import { bytes } from 'millrace'
 import { type HttpOptions, serve } from 'millrace/http'
 import { describe, expect, it, vi } from 'vitest'
-import { decodeToken, encodeToken } from '../../src/http/wire.js'
-import { clientOf, refusal, served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.js'
-import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { decodeToken, encodeToken } from '../../src/http/wire.ts'
+import { clientOf, refusal, served, socketPair, untilNoConsumer, untilWaiting } from '../support/http/client.ts'
+import { expectStats, filled, memoryQueue, queueOn } from '../support/queues.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

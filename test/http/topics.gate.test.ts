@@ -1,11 +1,11 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { backendOf } from '../support/http/backends.js'
-import { refusal, served } from '../support/http/client.js'
-import { reservePort } from '../support/servers/free-ports.js'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { backendOf } from '../support/http/backends.ts'
+import { refusal, served } from '../support/http/client.ts'
+import { reservePort } from '../support/servers/free-ports.ts'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -4,8 +4,8 @@ import { batch, CancelledError, type Delivery, mergeMap, pipe, Queue, type Settl
 import { marbles } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { Consumption, takeRest, WAYS, type Way } from '../support/marbles/cancelling.js'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { Consumption, takeRest, WAYS, type Way } from '../support/marbles/cancelling.ts'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 const nothing = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 

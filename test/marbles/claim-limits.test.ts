@@ -2,7 +2,7 @@
 import { batch, type Delivery, type Entry, mergeMap, pipe, RetryAfter } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 /** Messages whose keys are the lower case letters of their ids. */
 const KEYED: Readonly<Record<string, Entry<string>>> = Object.fromEntries(

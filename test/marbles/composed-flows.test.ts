@@ -3,7 +3,7 @@ import { batch, type Delivery, type Failure, mergeMap, pipe, run } from 'millrac
 import { marbles, type TestQueue } from 'millrace/testing'
 import { concat, groupBy, merge, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 describe('after its signal has aborted, run', () => {
   it('claims nothing from queues whose flows a handler has returned', () =>

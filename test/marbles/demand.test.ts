@@ -2,7 +2,7 @@ import { batch, concatMap, filter, mapPayload, mergeMap, pipe } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { map, NEVER, take, concatMap as thenMap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { counts, frames, takes } from '../support/marbles/handlers.js'
+import { counts, frames, takes } from '../support/marbles/handlers.ts'
 
 function claimCalls<T>({ backend }: TestQueue<T>): number {
   return backend.calls.filter((verb) => verb === 'claim').length

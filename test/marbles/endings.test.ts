@@ -2,8 +2,8 @@ import { ClosedError, mergeMap, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { Consumption } from '../support/marbles/cancelling.js'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { Consumption } from '../support/marbles/cancelling.ts'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 const never = mergeMap(() => NEVER, 1)
 

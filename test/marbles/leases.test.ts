@@ -2,7 +2,7 @@ import { type Delivery, LeaseLostError, mergeMap, pipe, type SourceEvent } from 
 import { marbles, type TestQueue } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 const never = mergeMap(() => NEVER, 1)
 /** The latencies of a store that no renewal reaches. */

@@ -5,8 +5,8 @@ import { batch, type Delivery, type Flow, forEach, merge, pipe, type QueueSource
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { noop, take, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../support/marbles/handlers.js'
-import { recordWarnings } from '../support/marbles/warnings.js'
+import { frames } from '../support/marbles/handlers.ts'
+import { recordWarnings } from '../support/marbles/warnings.ts'
 
 async function queueOf({ testQueue }: MarbleHelpers, count: number) {
   const queue = testQueue<number>('', undefined, { maxDeliveries: 1 })

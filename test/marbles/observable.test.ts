@@ -3,7 +3,7 @@ import { type Flow, mergeMap, pipe, type QueueSource } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 describe('a flow', () => {
   it('calls the second and third argument of subscribe', () =>

@@ -2,7 +2,7 @@ import { concatMap, type Delivery, mergeMap, pipe, retryLater } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsAfter, frames, takes } from '../support/marbles/handlers.js'
+import { failsAfter, frames, takes } from '../support/marbles/handlers.ts'
 
 describe('messages are delivered', () => {
   it('in the order of arrival', () =>

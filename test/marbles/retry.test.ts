@@ -13,7 +13,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames } from '../support/marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.ts'
 
 const forEver = () => new Promise<never>(() => {})
 

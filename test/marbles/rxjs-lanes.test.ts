@@ -3,7 +3,7 @@ import { batch, concatMap, type Delivery, drain, filter, merge, mergeMap, pipe }
 import { marbles, type TestQueue } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../support/marbles/handlers.js'
+import { frames, takes } from '../support/marbles/handlers.ts'
 
 type Step = (source: rx.Observable<Delivery<string>>) => rx.Observable<Delivery<string>>
 

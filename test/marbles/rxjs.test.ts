@@ -23,8 +23,8 @@ import {
   toArray,
 } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { takeRest } from '../support/marbles/cancelling.js'
-import { counts, frames, takes } from '../support/marbles/handlers.js'
+import { takeRest } from '../support/marbles/cancelling.ts'
+import { counts, frames, takes } from '../support/marbles/handlers.ts'
 
 const never = mergeMap(() => NEVER, 1)
 

@@ -1,7 +1,7 @@
 import { batch, ClosedError, type Delivery, mergeMap, pipe, run, type SourceOptions, type StopBounds } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../support/marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.ts'
 
 const released = { released: 1, settledDuringGrace: 0, abandoned: 0 }
 const settled = { released: 0, settledDuringGrace: 1, abandoned: 0 }

@@ -3,7 +3,7 @@ import { collect, mergeMap, pipe } from 'millrace'
 import { type Broker, brokerSource } from 'millrace/broker'
 import { openTelemetry } from 'millrace/otel'
 import { expect, it } from 'vitest'
-import { startSdk } from '../support/otel/sdk.js'
+import { startSdk } from '../support/otel/sdk.ts'
 
 const TRACE = '0af7651916cd43dd8448eb211c80319c'
 

@@ -1,9 +1,9 @@
 import { Queue } from 'millrace'
 import { openTelemetry } from 'millrace/otel'
 import { describe, expect, it } from 'vitest'
-import { served } from '../support/http/client.js'
-import { backendOfTest } from '../support/middleware/kit.js'
-import { parentOf, startSdk, tracesOf } from '../support/otel/sdk.js'
+import { served } from '../support/http/client.ts'
+import { backendOfTest } from '../support/middleware/kit.ts'
+import { parentOf, startSdk, tracesOf } from '../support/otel/sdk.ts'
 
 const TRACE = '0af7651916cd43dd8448eb211c80319c'
 const TRACEPARENT = `00-${TRACE}-b7ad6b7169203331-01`

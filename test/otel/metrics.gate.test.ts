@@ -9,11 +9,11 @@ import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { BehaviorSubject } from 'rxjs'
 import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { backendOfTest } from '../support/middleware/kit.js'
-import { NAME, startSdk } from '../support/otel/sdk.js'
-import { gate, until } from '../support/wait.js'
-import { range } from '../support/workflow/world.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { backendOfTest } from '../support/middleware/kit.ts'
+import { NAME, startSdk } from '../support/otel/sdk.ts'
+import { gate, until } from '../support/wait.ts'
+import { range } from '../support/workflow/world.ts'
 
 const ORDERS = { 'messaging.system': 'millrace', [NAME]: 'orders' }
 const operation = (name: string) => ({ ...ORDERS, 'messaging.operation.name': name, 'messaging.operation.type': name })

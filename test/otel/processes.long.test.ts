@@ -5,9 +5,9 @@ import { Queue } from 'millrace'
 import { openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it } from 'vitest'
-import { bundled } from '../support/bundled.js'
-import { Child } from '../support/child.js'
-import { startSdk } from '../support/otel/sdk.js'
+import { bundled } from '../support/bundled.ts'
+import { Child } from '../support/child.ts'
+import { startSdk } from '../support/otel/sdk.ts'
 
 const worker = await bundled(new URL('./children/worker.ts', import.meta.url))
 

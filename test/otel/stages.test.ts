@@ -3,9 +3,9 @@ import { batch, drain, flatMapPayload, mapBatch, mapPayload, mergeMap, pipe, Que
 import { memoryBackend } from 'millrace/memory'
 import { openTelemetry, recordReports } from 'millrace/otel'
 import { expect, it } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { startSdk } from '../support/otel/sdk.js'
-import { quiet, upTo } from '../support/pipelines.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { startSdk } from '../support/otel/sdk.ts'
+import { quiet, upTo } from '../support/pipelines.ts'
 
 const STAGE = 'messaging.millrace.stage'
 const PART = 'messaging.millrace.part'

@@ -8,11 +8,11 @@ import { contextOf, openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { backendOfTest } from '../support/middleware/kit.js'
-import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from '../support/otel/sdk.js'
-import { gate, tick } from '../support/wait.js'
-import { aborted, all } from '../support/workflow/world.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { backendOfTest } from '../support/middleware/kit.ts'
+import { idOf, inSpan, linksOf, NAME, parentOf, startSdk, tracesOf } from '../support/otel/sdk.ts'
+import { gate, tick } from '../support/wait.ts'
+import { aborted, all } from '../support/workflow/world.ts'
 
 const traced = (more: Partial<QueueOptions<unknown>> = {}) => ({
   backend: backendOfTest(),

@@ -1,8 +1,8 @@
 /** What the view of a queue says in Chromium about progress, order and failures. */
 import { Outage, Queue } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { addDeadLetters, claim, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 

@@ -1,7 +1,7 @@
 /** The page's loop over dead letters, in virtual time. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { DeadSelection } from '../../src/http/dashboard/answers.js'
-import { changeLetters, countLetters } from '../../src/page/state/bulk.js'
+import type { DeadSelection } from '../../src/http/dashboard/answers.ts'
+import { changeLetters, countLetters } from '../../src/page/state/bulk.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { placeSteps } from '../../src/page/views/queue/diagram.js'
+import { placeSteps } from '../../src/page/views/queue/diagram.ts'
 
 it.each([
   ['a line', [[1], [2], []], '0/0 1/0 2/0'],

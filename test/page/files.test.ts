@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { pageFiles } from '../../src/http/dashboard/page-files.js'
+import { pageFiles } from '../../src/http/dashboard/page-files.ts'
 
 it('names only its own files, by relative URLs', async () => {
   const { '/': page, ...others } = await pageFiles()

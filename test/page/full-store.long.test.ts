@@ -1,9 +1,9 @@
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { it, onTestFinished } from 'vitest'
-import { addDeadLetters } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
-import { startRedis } from '../support/servers/redis-server.js'
+import { addDeadLetters } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
 
 const { open } = useBrowser()
 

@@ -6,11 +6,11 @@ import { faultyBackend } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import type { Locator } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { listening } from '../support/http/mounted/mounts.js'
-import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
-import { expectStats } from '../support/queues.js'
-import { pause } from '../support/real-time.js'
+import { listening } from '../support/http/mounted/mounts.ts'
+import { addDeadLetters, claim, fillQueue, onSqlite, workOnOrders } from '../support/page/stores.ts'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
+import { expectStats } from '../support/queues.ts'
+import { pause } from '../support/real-time.ts'
 
 const { open, newTab } = useBrowser()
 

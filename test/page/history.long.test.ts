@@ -1,9 +1,9 @@
 /** The history of a queue in Chromium. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { sendMails } from '../support/history/mails.js'
-import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
+import { sendMails } from '../support/history/mails.ts'
+import { onSqlite } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 

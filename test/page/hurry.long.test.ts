@@ -2,9 +2,9 @@
 import { Queue } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { outage } from '../support/diagnosis/shop.js'
-import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, useBrowser } from '../support/page/tab.real-time.js'
+import { outage } from '../support/diagnosis/shop.ts'
+import { addDeadLetters, claim, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, type Tab, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { open, newTab } = useBrowser()
 

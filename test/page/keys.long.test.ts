@@ -2,10 +2,10 @@
 
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { failKeys } from '../support/diagnosis/failing-keys.js'
-import { onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { range } from '../../conformance/wait.ts'
+import { failKeys } from '../support/diagnosis/failing-keys.ts'
+import { onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 

@@ -1,9 +1,9 @@
 /** Support finds a failed job in Chromium, repairs it, and sends it back. */
 import { deadLetter, mergeMap, Queue, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../support/diagnosis/routed.js'
-import { addDeadLetters, claim, onServer, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { ENVELOPE, refuseOrders, setRowAside, WRAPPING } from '../support/diagnosis/routed.ts'
+import { addDeadLetters, claim, onServer, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 const errorsOf = (length: number) => Array.from({ length }, (_, at) => (at % 4 ? `no zip for order ${at}` : 'HTTP 503'))

@@ -3,9 +3,9 @@ import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import type { Locator } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { workOn } from '../support/diagnosis/shop.js'
-import { addDeadLetters, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { workOn } from '../support/diagnosis/shop.ts'
+import { addDeadLetters, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, type Tab, textOf, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { newTab } = useBrowser()
 

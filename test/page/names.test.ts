@@ -1,9 +1,9 @@
 /** The URLs of the page reach the queue, the workflow and the schedules that they name. */
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { urlOf } from '../../src/page/text/address.js'
-import { operatorOf, storeOf } from '../support/http/routes/operator.js'
-import { queueOn } from '../support/queues.js'
+import { urlOf } from '../../src/page/text/address.ts'
+import { operatorOf, storeOf } from '../support/http/routes/operator.ts'
+import { queueOn } from '../support/queues.ts'
 
 it.each(['.', '..', '...', ',..', '%2E%2E', '../..'])('reaches all that has the name %s', async (name) => {
   const backend = storeOf('memory')

@@ -2,10 +2,10 @@
 import { type Backend, Queue } from 'millrace'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { refuseOrders } from '../support/diagnosis/routed.js'
-import { fail, letClockMove, queueOf, worker } from '../support/page/scenes/scene.js'
-import { addDeadLetters, onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
+import { fail, letClockMove, queueOf, worker } from '../support/page/scenes/scene.ts'
+import { addDeadLetters, onSqlite } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { newTab } = useBrowser()
 

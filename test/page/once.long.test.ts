@@ -3,12 +3,12 @@ import express from 'express'
 import type { Backend } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { listening } from '../support/http/mounted/mounts.js'
-import { OTHER_SCENES } from '../support/page/scenes/others.js'
-import { QUEUE_SCENES } from '../support/page/scenes/queues.js'
-import type { Scene } from '../support/page/scenes/scene.js'
-import { onRedisCluster, onServer, onSqlite } from '../support/page/stores.js'
-import { serve, type Tab, useBrowser } from '../support/page/tab.real-time.js'
+import { listening } from '../support/http/mounted/mounts.ts'
+import { OTHER_SCENES } from '../support/page/scenes/others.ts'
+import { QUEUE_SCENES } from '../support/page/scenes/queues.ts'
+import type { Scene } from '../support/page/scenes/scene.ts'
+import { onRedisCluster, onServer, onSqlite } from '../support/page/stores.ts'
+import { serve, type Tab, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { newTab } = useBrowser()
 

@@ -1,8 +1,8 @@
 /** A routed letter looks like any other dead letter in Chromium, and each Purge button deletes what stands beside it. */
 import { deadLetter, mergeMap, Queue, retryLater, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { addDeadLetters, idsOf, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { addDeadLetters, idsOf, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, type Tab, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 const focusOf = (tab: Tab) => tab.page.locator(':focus')

@@ -6,8 +6,8 @@ import { Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { claim, onSqlite, workOnOrders } from '../support/page/stores.js'
-import { NARROW, serve, useBrowser } from '../support/page/tab.real-time.js'
+import { claim, onSqlite, workOnOrders } from '../support/page/stores.ts'
+import { NARROW, serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 const LEAP_DAY = { cron: '0 0 29 2 *' }

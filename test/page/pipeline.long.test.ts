@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { broadcast, bulkhead, mapPayload, mergeMap, pipe, Queue, rateLimit, run } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { readPipelines } from '../../src/diagnosis/pipelines.js'
-import { onServer, onSqlite } from '../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.js'
+import { range } from '../../conformance/wait.ts'
+import { readPipelines } from '../../src/diagnosis/pipelines.ts'
+import { onServer, onSqlite } from '../support/page/stores.ts'
+import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 const MARKUP = '<img src=x onerror=alert(1)>'

@@ -1,8 +1,8 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
+import { onSqlite } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 

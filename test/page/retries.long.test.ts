@@ -1,9 +1,9 @@
 /** After a bad deploy, an operator finds the error on the page, and runs all waiting jobs with one button. */
 import { expect, it } from 'vitest'
-import { fail, queueOf, untilEnd, worker } from '../support/page/scenes/scene.js'
-import { onRedisCluster, onServer, onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
-import { gate, until } from '../support/wait.js'
+import { fail, queueOf, untilEnd, worker } from '../support/page/scenes/scene.ts'
+import { onRedisCluster, onServer, onSqlite } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
+import { gate, until } from '../support/wait.ts'
 
 const { newTab } = useBrowser()
 

@@ -2,9 +2,9 @@
 import { Outage, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { workOn } from '../support/diagnosis/shop.js'
-import { onSqlite } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
+import { workOn } from '../support/diagnosis/shop.ts'
+import { onSqlite } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 

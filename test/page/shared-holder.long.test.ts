@@ -1,10 +1,10 @@
 /** Fifty queues route their dead letters to one queue, and the letters of each stand behind those of the others. */
 import { deadLetter, mergeMap, Queue, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { headersOfOrigin } from '../../src/contract/reserved/origin.js'
-import { fail, untilEnd } from '../support/page/scenes/scene.js'
-import { onServer } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
+import { headersOfOrigin } from '../../src/contract/reserved/origin.ts'
+import { fail, untilEnd } from '../support/page/scenes/scene.ts'
+import { onServer } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
 
 const { newTab } = useBrowser()
 const HOMES = Array.from({ length: 50 }, (_, at) => `shop-${String(at).padStart(2, '0')}`)

@@ -2,11 +2,11 @@
 import { bytes, consume, Outage, Queue } from 'millrace'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { refuseOrders } from '../support/diagnosis/routed.js'
-import { outage, shop, workOn } from '../support/diagnosis/shop.js'
-import { addDeadLetters, claim, onSqlite } from '../support/page/stores.js'
-import { serve, textOf, useBrowser } from '../support/page/tab.real-time.js'
-import { gate } from '../support/wait.js'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
+import { outage, shop, workOn } from '../support/diagnosis/shop.ts'
+import { addDeadLetters, claim, onSqlite } from '../support/page/stores.ts'
+import { serve, textOf, useBrowser } from '../support/page/tab.real-time.ts'
+import { gate } from '../support/wait.ts'
 
 const { open } = useBrowser()
 const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)

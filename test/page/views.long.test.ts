@@ -2,10 +2,10 @@
 import { Queue, Topic } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { outage } from '../support/diagnosis/shop.js'
-import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from '../support/page/stores.js'
-import { serve, useBrowser } from '../support/page/tab.real-time.js'
-import { expectStats } from '../support/queues.js'
+import { outage } from '../support/diagnosis/shop.ts'
+import { addDeadLetters, claim, fillQueue, idsOf, onServer, onSqlite, workOnOrders } from '../support/page/stores.ts'
+import { serve, useBrowser } from '../support/page/tab.real-time.ts'
+import { expectStats } from '../support/queues.ts'
 
 const { open, newTab } = useBrowser()
 const numbered = (length: number, prefix: string) => Array.from({ length }, (_, index) => `${prefix}${index}`)

@@ -1,6 +1,6 @@
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames } from '../support/marbles/handlers.js'
+import { frames } from '../support/marbles/handlers.ts'
 
 it.each(['receive', 'take', 'outcome', 'request'])('%s has no timer left when its abort returns', (method) =>
   marbles(async ({ testQueue, scheduler }) => {

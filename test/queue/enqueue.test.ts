@@ -1,7 +1,7 @@
 import { BackendError, drain, LimitError, mergeMap, PayloadError, pipe, type Queue } from 'millrace'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../support/queues.js'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -3,8 +3,8 @@ import { BackendError, ClosedError, InvalidOptionError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { queueOn } from '../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { queueOn } from '../support/queues.ts'
 
 const MINUTE_MS = 60_000
 

@@ -4,11 +4,11 @@ import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, onTestFinished } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { scaled } from '../support/scale.js'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { range } from '../../conformance/wait.ts'
+import { scaled } from '../support/scale.ts'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -3,10 +3,10 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { filter, map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
-import { frames } from '../support/marbles/handlers.js'
-import { memoryQueue } from '../support/queues.js'
-import { tick } from '../support/wait.js'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { frames } from '../support/marbles/handlers.ts'
+import { memoryQueue } from '../support/queues.ts'
+import { tick } from '../support/wait.ts'
 
 type Hints = ReturnType<ReturnType<Backend['open']>['arrivals']>
 

@@ -3,12 +3,12 @@ import { type Backend, Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, onTestFinished } from 'vitest'
-import { DriverClient } from '../support/driver-client.js'
-import { scaled } from '../support/scale.js'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { startTcpProxy } from '../support/servers/tcp-proxy.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { DriverClient } from '../support/driver-client.ts'
+import { scaled } from '../support/scale.ts'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { startTcpProxy } from '../support/servers/tcp-proxy.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

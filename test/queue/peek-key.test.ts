@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { memoryQueue } from '../support/queues.js'
+import { range } from '../../conformance/wait.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 it('a key that is undefined shows no messages of other keys', async () => {
   const { queue } = memoryQueue()

@@ -2,9 +2,9 @@
 import { InvalidOptionError, type PageState, type Queue, UnsupportedError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { memoryQueue, queueOn } from '../support/queues.js'
-import { startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { memoryQueue, queueOn } from '../support/queues.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

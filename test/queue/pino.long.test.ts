@@ -8,8 +8,8 @@ import { redisBackend } from 'millrace/redis'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { pino } from '../support/clients/pino.js'
-import { memoryQueue } from '../support/queues.js'
-import { reservePort } from '../support/servers/free-ports.js'
+import { memoryQueue } from '../support/queues.ts'
+import { reservePort } from '../support/servers/free-ports.ts'
 
 function logged(value: object, ...redact: string[]) {
   const lines: string[] = []

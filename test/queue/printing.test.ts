@@ -16,7 +16,7 @@ import { memoryBackend } from 'millrace/memory'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { map } from 'rxjs'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { filled, memoryQueue } from '../support/queues.js'
+import { filled, memoryQueue } from '../support/queues.ts'
 
 const asJson = (value: unknown) => JSON.parse(JSON.stringify(value))
 

@@ -3,8 +3,8 @@ import { delay, race } from 'abort-controller-x'
 import { merge } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../support/marbles/handlers.js'
-import { expectStats, filled, memoryQueue } from '../support/queues.js'
+import { frames } from '../support/marbles/handlers.ts'
+import { expectStats, filled, memoryQueue } from '../support/queues.ts'
 
 const NEVER = new AbortController().signal
 

@@ -4,8 +4,8 @@ import { marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { firstValueFrom, timer } from 'rxjs'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { served } from '../support/http/client.js'
-import { memoryQueue } from '../support/queues.js'
+import { served } from '../support/http/client.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 const startAt = Date.UTC(2030, 0)
 const HOUR_MS = 3_600_000

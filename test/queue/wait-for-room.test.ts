@@ -2,7 +2,7 @@
 import { Queue, QueueFullError, type QueueOptions, Topic } from 'millrace'
 import { faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { stopAt, upTo, wait, worker } from '../support/pipelines.js'
+import { stopAt, upTo, wait, worker } from '../support/pipelines.ts'
 
 const waitForRoom = true
 

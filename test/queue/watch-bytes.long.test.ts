@@ -4,11 +4,11 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { startEtcd } from '../support/servers/etcd-server.js'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { startTcpProxy } from '../support/servers/tcp-proxy.js'
-import { until } from '../support/wait.js'
+import { startEtcd } from '../support/servers/etcd-server.ts'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { startTcpProxy } from '../support/servers/tcp-proxy.ts'
+import { until } from '../support/wait.ts'
 
 const PAYLOAD_BYTES = 100_000
 

@@ -4,9 +4,9 @@ import { faultyBackend } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { catchError, map, of, Subject, switchMap } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { crashes } from '../support/crashes.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { memoryQueue, queueOn } from '../support/queues.js'
+import { crashes } from '../support/crashes.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { memoryQueue, queueOn } from '../support/queues.ts'
 
 async function videos() {
   const { queue: web, backend } = memoryQueue()

@@ -13,9 +13,9 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { lastValueFrom, map, toArray } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
-import { queueOn } from '../support/queues.js'
-import { tick } from '../support/wait.js'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
+import { queueOn } from '../support/queues.ts'
+import { tick } from '../support/wait.ts'
 
 const MINUTE_MS = 60_000
 

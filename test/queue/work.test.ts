@@ -1,8 +1,8 @@
 import { ClosedError, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
-import { memoryQueue } from '../support/queues.js'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { memoryQueue } from '../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -3,8 +3,8 @@ import { consume, flatMapPayload, forEach, mergeMap, pipe, run, toQueue, toReada
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers } from '../support/pipelines.js'
-import { never } from '../support/stages/calls.js'
+import { numbers } from '../support/pipelines.ts'
+import { never } from '../support/stages/calls.ts'
 
 it.each([
   ['consume.source', (queue) => consume(queue, never)],

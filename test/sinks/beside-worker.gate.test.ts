@@ -1,7 +1,7 @@
 /** What a real SIGTERM does to the other flows of a process that has a `runWorker`. */
 import { expect, it } from 'vitest'
-import { bundled } from '../support/bundled.js'
-import { Child } from '../support/child.js'
+import { bundled } from '../support/bundled.ts'
+import { Child } from '../support/child.ts'
 
 const program = await bundled(new URL('children/beside-worker.ts', import.meta.url))
 const ABORTED = /ended with 1: .*AbortError.*gracefulShutdown\(\)/s

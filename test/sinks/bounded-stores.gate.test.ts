@@ -1,11 +1,11 @@
 /** Queues with a bound as targets, on each real store. */
 import { flatMapPayload, pipe, toQueue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { upTo } from '../support/pipelines.js'
-import { expectStats, queueOn } from '../support/queues.js'
-import { startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { until } from '../support/wait.js'
+import { upTo } from '../support/pipelines.ts'
+import { expectStats, queueOn } from '../support/queues.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { until } from '../support/wait.ts'
 
 ignoreStalls()
 

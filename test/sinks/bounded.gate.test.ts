@@ -2,8 +2,8 @@
 import { consume, flatMapPayload, mapPayload, pipe, Queue, type QueueOptions, retryInPlace, toQueue } from 'millrace'
 import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.js'
-import { expectUnfinished } from '../support/unfinished.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../support/pipelines.ts'
+import { expectUnfinished } from '../support/unfinished.ts'
 
 const latencies = { enqueue: '-s-r', claim: '-s-r', settle: '-s-r' }
 

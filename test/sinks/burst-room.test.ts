@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BurstRoom } from '../../src/sinks/to-queue/burst-room.js'
+import { BurstRoom } from '../../src/sinks/to-queue/burst-room.ts'
 
 it.each([
   ['waits if the queue has grown by more than the last burst, which shows another writer', 160, 0],

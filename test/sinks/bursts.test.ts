@@ -4,8 +4,8 @@ import { flatMapPayload, Queue, toQueue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { intercepted } from '../support/intercepted.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
+import { intercepted } from '../support/intercepted.ts'
+import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.ts'
 
 const TEN_BYTES = '12345678'
 const FORTY = { maxLength: 40 }

@@ -2,7 +2,7 @@ import { drain, merge, mergeMap, pipe, retryLater } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet } from '../support/pipelines.js'
+import { numbers, quiet } from '../support/pipelines.ts'
 
 const LONG = { maxFrames: 100_000 }
 const failsOnce = mergeMap(({ attempt }) => attempt > 1 || Promise.reject(new Error('no')), 1)

@@ -2,7 +2,7 @@
 import { drain, flatMapPayload, ignoreWarnings, mapPayload, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt } from '../support/pipelines.js'
+import { numbers, stopAt } from '../support/pipelines.ts'
 
 const failing = (error: unknown) => mergeMap(() => Promise.reject(error), 1)
 

@@ -12,8 +12,8 @@ import {
   runWorker,
 } from 'millrace'
 import { expect, it } from 'vitest'
-import { filled, queueOn } from '../support/queues.js'
-import { expectUnfinished } from '../support/unfinished.js'
+import { filled, queueOn } from '../support/queues.ts'
+import { expectUnfinished } from '../support/unfinished.ts'
 
 const refuse = () => Promise.reject(new Error('refused'))
 const noRetry = deadLetter({ when: () => true })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { allBundled, bundled } from '../support/bundled.js'
-import { Child } from '../support/child.js'
+import { allBundled, bundled } from '../support/bundled.ts'
+import { Child } from '../support/child.ts'
 
 const [program, loops, besideWorker] = await allBundled([
   new URL('children/shutdown.ts', import.meta.url),

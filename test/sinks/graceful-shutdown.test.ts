@@ -1,8 +1,8 @@
 import { consume, gracefulShutdown } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { stopAt, wait } from '../support/pipelines.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { stopAt, wait } from '../support/pipelines.ts'
 
 it('an echo of the first signal changes nothing, a later signal kills, and the next one is left to Node', () =>
   onFakeClock(async () => {

@@ -5,8 +5,8 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { programOf } from '../support/examples/recipes/excerpt.js'
-import { wait } from '../support/pipelines.js'
+import { programOf } from '../support/examples/recipes/excerpt.ts'
+import { wait } from '../support/pipelines.ts'
 
 function abortAt(frame: number | undefined): AbortSignal {
   const controller = new AbortController()

@@ -1,9 +1,9 @@
 /** Under `runWorker`, a key is only a label until the queue or the program asks for more. */
 import { batch, bulkhead, filter, mapPayload, mergeMap, oneAtATime, pipe, rateLimit, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../support/pipelines.js'
-import { inHours, MINUTE, now, SECOND } from '../support/service-outages/kit.js'
-import { untilAborted } from '../support/stages/calls.js'
+import { stopAt, upTo, wait } from '../support/pipelines.ts'
+import { inHours, MINUTE, now, SECOND } from '../support/service-outages/kit.ts'
+import { untilAborted } from '../support/stages/calls.ts'
 
 const until = (ms: number, options = {}) => ({ handleSignals: false, signal: stopAt(ms), ...options })
 const jobs = (count: number, options = {}) => upTo(count).map((payload) => ({ payload, key: 'anna', ...options }))

@@ -1,8 +1,8 @@
 /** A message that moves to another queue stays what it is. */
 import { consume, deadLetter, flatMapPayload, mapPayload, mergeMap, pipe, run, toQueue } from 'millrace'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../support/fake-clock.js'
-import { memoryQueue, queueOn } from '../support/queues.js'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
+import { memoryQueue, queueOn } from '../support/queues.ts'
 
 aroundEach(onFakeClock)
 

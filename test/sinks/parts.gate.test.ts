@@ -20,7 +20,7 @@ import {
 } from 'millrace'
 import { cancelSweep, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../support/pipelines.ts'
 
 /** A queue on another backend. `enqueues` counts the calls that store messages there. */
 function target<T>({ testQueue }: MarbleHelpers, options: Partial<QueueOptions<T>> = {}) {

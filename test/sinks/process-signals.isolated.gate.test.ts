@@ -7,10 +7,10 @@ import { EventEmitter } from 'node:events'
 import { constants } from 'node:os'
 import { identity, take, takeUntil, tap, timer } from 'rxjs'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { mergeMap, Queue, runWorker } from '../../src/index.js'
-import { ProcessSignals } from '../../src/sinks/shutdown/process-signals.js'
-import { memoryBackend } from '../../src/sources/memory/index.js'
-import { onFakeClock, pass, stopwatch } from '../support/fake-clock.js'
+import { mergeMap, Queue, runWorker } from '../../src/index.ts'
+import { ProcessSignals } from '../../src/sinks/shutdown/process-signals.ts'
+import { memoryBackend } from '../../src/sources/memory/index.ts'
+import { onFakeClock, pass, stopwatch } from '../support/fake-clock.ts'
 
 /** Takes the listeners of signals, so that the test runner hears none. */
 let emitter: EventEmitter

@@ -2,10 +2,10 @@
 import { consume, flatMapPayload, pipe, Queue, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo } from '../support/pipelines.js'
-import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { expectUnfinished } from '../support/unfinished.js'
+import { numbers, stopAt, upTo } from '../support/pipelines.ts'
+import { expectStats, memoryQueue, queueOn } from '../support/queues.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { expectUnfinished } from '../support/unfinished.ts'
 
 ignoreStalls()
 

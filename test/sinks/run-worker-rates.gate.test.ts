@@ -3,7 +3,7 @@ import { batch, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, run, runWo
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../support/pipelines.js'
+import { upTo, wait } from '../support/pipelines.ts'
 
 const call = (row: number) => wait(50).then(() => row)
 const save = () => wait(100)

@@ -4,8 +4,8 @@ import { marbles } from 'millrace/testing'
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../support/pipelines.js'
-import { HANGS, tenants } from '../support/shares/kit.js'
+import { numbers, quiet, stopAt, wait } from '../support/pipelines.ts'
+import { HANGS, tenants } from '../support/shares/kit.ts'
 
 const now = () => rx.asyncScheduler.now()
 const MINUTES = { maxFrames: 200_000 }

@@ -13,9 +13,9 @@ import {
 } from 'millrace'
 import { map, of, throwError } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
-import { expectStats, memoryQueue, queueOn } from '../support/queues.js'
-import { gate, tick, until } from '../support/wait.js'
+import { onFakeClock } from '../support/fake-clock.ts'
+import { expectStats, memoryQueue, queueOn } from '../support/queues.ts'
+import { gate, tick, until } from '../support/wait.ts'
 
 const NOTHING = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, released: 0, settledDuringGrace: 0, abandoned: 0 }
 

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises'
 import { toReadable } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../support/pipelines.js'
+import { numbers, stopAt, wait } from '../support/pipelines.ts'
 
 /** Node's own functions reject with such an error. Its cause is the reason of their signal. */
 const abortError = (cause?: unknown) => Object.assign(new Error('aborted', { cause }), { name: 'AbortError' })

@@ -4,7 +4,7 @@ import { collect, consume, drain, forEach, handle, merge, mergeMap, pipe, run, r
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../support/pipelines.js'
+import { numbers, stopAt, wait } from '../support/pipelines.ts'
 
 const UNFINISHED = { name: 'AbortError', message: expect.stringMatching(/unfinished.*again/) }
 const IDLE = { until: 'idle' } as const

@@ -5,9 +5,9 @@
  */
 import { type Backend, Queue, RetryAfter } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
-import { STORES } from '../support/differential/stores.js'
-import { until } from '../support/wait.js'
+import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.ts'
+import { STORES } from '../support/differential/stores.ts'
+import { until } from '../support/wait.ts'
 
 const LONG_LEASE_MS = 60_000
 

@@ -1,10 +1,10 @@
 import { Queue } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { nextNow } from '../../conformance/steps.js'
-import { range } from '../../conformance/wait.js'
-import { STORES } from '../support/differential/stores.js'
-import { scaled } from '../support/scale.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { nextNow } from '../../conformance/steps.ts'
+import { range } from '../../conformance/wait.ts'
+import { STORES } from '../support/differential/stores.ts'
+import { scaled } from '../support/scale.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

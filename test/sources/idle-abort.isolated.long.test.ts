@@ -1,7 +1,7 @@
 /** A timer that is left behind keeps the process alive, and a test runner reports it as a leak. */
 import { Queue } from 'millrace'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { STORES } from '../support/differential/stores.js'
+import { STORES } from '../support/differential/stores.ts'
 
 it.each(Object.entries(STORES))('the abort of an idle wait, and a close, leave no timer on %s', async (_, start) => {
   const store = await start()

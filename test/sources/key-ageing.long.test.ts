@@ -2,8 +2,8 @@
 import { InvalidOptionError, merge, mergeMap, pipe, Queue, runWorker, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { afterAll, describe, expect, it } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { STORES, type StoreName } from '../support/differential/stores.js'
+import { range } from '../../conformance/wait.ts'
+import { STORES, type StoreName } from '../support/differential/stores.ts'
 
 const ageing = { stepMs: 3_600_000 }
 const MAX_SORTED: Partial<Record<StoreName, number>> = { etcd: 500, redis: 20_000 }

@@ -1,9 +1,9 @@
 import { Topic } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { range } from '../../conformance/wait.js'
-import { CEILINGS } from '../../src/contract/settings/ceilings.js'
-import { STORES } from '../support/differential/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
+import { range } from '../../conformance/wait.ts'
+import { CEILINGS } from '../../src/contract/settings/ceilings.ts'
+import { STORES } from '../support/differential/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -3,8 +3,8 @@ import Database from 'better-sqlite3'
 import type { Backend } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
-import { queueOn } from '../support/queues.js'
-import { backendOn, freshServer } from '../support/sources/redis/harness.js'
+import { queueOn } from '../support/queues.ts'
+import { backendOn, freshServer } from '../support/sources/redis/harness.ts'
 
 const ERROR = 'x'.repeat(2_000)
 

@@ -1,11 +1,11 @@
 /** The test ends each call itself, so the speed of the machine changes no count. */
 import { batch, bulkhead, drain, mergeMap, pipe } from 'millrace'
 import { expect, it } from 'vitest'
-import { upTo } from '../support/pipelines.js'
-import { queueOn } from '../support/queues.js'
-import { startStores } from '../support/releases/stores/stores.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { until } from '../support/wait.js'
+import { upTo } from '../support/pipelines.ts'
+import { queueOn } from '../support/queues.ts'
+import { startStores } from '../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { until } from '../support/wait.ts'
 
 ignoreStalls()
 

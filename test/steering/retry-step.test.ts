@@ -2,12 +2,12 @@ import { RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { aroundEach, expect, it, vi } from 'vitest'
-import { onRecords } from '../../src/diagnosis/open.js'
-import { retryStep } from '../../src/steering/retry-step.js'
-import { readRecord } from '../../src/workflow/reading/read-record.js'
-import { wakeMessages } from '../../src/workflow/stored/wake.js'
-import { shop, workOn } from '../support/diagnosis/shop.js'
-import { onFakeClock, pass } from '../support/fake-clock.js'
+import { onRecords } from '../../src/diagnosis/open.ts'
+import { retryStep } from '../../src/steering/retry-step.ts'
+import { readRecord } from '../../src/workflow/reading/read-record.ts'
+import { wakeMessages } from '../../src/workflow/stored/wake.ts'
+import { shop, workOn } from '../support/diagnosis/shop.ts'
+import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Selection } from '../../src/steering/selection.js'
+import { Selection } from '../../src/steering/selection.ts'
 
 it.each([3, 8, 9, 100])('knows the survivors among %i letters, and none that has died since', (count) => {
   const letters = Array.from({ length: count }, (_, id) => ({

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
 import { afterAll } from 'vitest'
-import { bundle } from './bundle.js'
+import { bundle } from './bundle.ts'
 
 /** Bundles each program into one JavaScript file, which is deleted when this test file ends. */
 export async function allBundled(programs: readonly URL[]): Promise<string[]> {

@@ -5,10 +5,10 @@
  */
 import type { Queue, QueueOptions } from 'millrace'
 import { expect } from 'vitest'
-import type { Child } from './child.js'
-import { expectStats } from './queues.js'
-import { scaled } from './scale.js'
-import { claimOf, type WorkerMessage } from './worker.js'
+import type { Child } from './child.ts'
+import { expectStats } from './queues.ts'
+import { scaled } from './scale.ts'
+import { claimOf, type WorkerMessage } from './worker.ts'
 
 const PROCESSES = 8
 const MESSAGES = scaled(100)

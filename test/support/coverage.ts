@@ -4,7 +4,7 @@ import v8 from '@vitest/coverage-v8'
 
 async function getProvider() {
   const { V8CoverageProvider } = await import('@vitest/coverage-v8/dist/provider.js')
-  const { COMPILED } = await import('./compiled-sources.js')
+  const { COMPILED } = await import('./compiled-sources.ts')
   return new (class extends V8CoverageProvider {
     override isIncluded(path: string, root?: string): boolean {
       return (

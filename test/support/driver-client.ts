@@ -1,5 +1,5 @@
 import type { Backend } from 'millrace'
-import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.js'
+import type { Claim, ClaimRequest, QueueDriver, RequestToken } from '../../src/contract/driver/driver.ts'
 
 let sessions = 0
 

@@ -3,7 +3,7 @@
  *
  * Turns stay real, because the sockets need them.
  */
-import { type Clock, REAL_CLOCK, type Timer } from '../../src/contract/runtime/clock.js'
+import { type Clock, REAL_CLOCK, type Timer } from '../../src/contract/runtime/clock.ts'
 
 interface Pending {
   readonly at: number

@@ -1,9 +1,9 @@
 /** Loses the reply to each call in the life of a queue, one at a time, after the server has run the call. */
 import { type Delivery, mergeMap, pipe, type Queue, type QueueStats, run } from 'millrace'
 import { expect } from 'vitest'
-import { conserved } from '../../src/testing/conserved.js'
-import { Effects, inGroups } from './rig.js'
-import { gate } from './wait.js'
+import { conserved } from '../../src/testing/conserved.ts'
+import { Effects, inGroups } from './rig.ts'
+import { gate } from './wait.ts'
 
 /** Two new queues on their own connection, whose replies a test can lose. */
 export interface Life {

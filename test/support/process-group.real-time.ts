@@ -1,7 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { TestContext } from 'vitest'
-import { until } from './wait.js'
+import { until } from './wait.ts'
 
 /** A command and its children, as a terminal runs them. All are killed when the test ends. */
 export class ProcessGroup {

@@ -2,7 +2,7 @@
  * Pauses, stopwatches and deadlines in real time. A slow machine can fail a test that uses them, so only long tests may.
  * After `ignoreStalls()` they keep steady time, as the timers of the library do.
  */
-import { REAL_CLOCK, sleep } from '../../src/contract/runtime/clock.js'
+import { REAL_CLOCK, sleep } from '../../src/contract/runtime/clock.ts'
 
 /** After this time a wait counts as a hang. It is far above what any machine needs, and below the timeout of a test. */
 export const HANG_MS = 100_000

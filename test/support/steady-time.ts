@@ -4,7 +4,7 @@
  * Steady time follows real time while the process runs, and stands still while it does not. The library's clock and the global
  * `setTimeout` both keep it. So no stall ends a call, an ack or a connection. Servers keep real time: a lease must still be long.
  */
-import { REAL_CLOCK } from '../../src/contract/runtime/clock.js'
+import { REAL_CLOCK } from '../../src/contract/runtime/clock.ts'
 
 /** Steady time counts no more of the time between two readings. */
 const MAX_STEP_MS = 50

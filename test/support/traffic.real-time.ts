@@ -1,10 +1,10 @@
 /** Consumers whose handlers take real time, and work that is disturbed at intervals. */
 import { BackendUnavailableError, type Delivery, mergeMap, pipe, type Queue, run, type Summary } from 'millrace'
 import { expect } from 'vitest'
-import { expectStats } from './queues.js'
-import { pause, timed } from './real-time.js'
-import { Effects } from './rig.js'
-import { idsOf, untilAcked } from './traffic.js'
+import { expectStats } from './queues.ts'
+import { pause, timed } from './real-time.ts'
+import { Effects } from './rig.ts'
+import { idsOf, untilAcked } from './traffic.ts'
 
 /** Several consumers that go on until they are stopped, and count each message. */
 export function consume(

@@ -1,9 +1,9 @@
 /** Producers and consumers for tests that disturb servers and networks meanwhile. `traffic.real-time.ts` has those that take time. */
 import type { Queue, SourceEvent } from 'millrace'
 import { expect } from 'vitest'
-import { eventsOf } from './events.js'
-import { Effects } from './rig.js'
-import { until } from './wait.js'
+import { eventsOf } from './events.ts'
+import { Effects } from './rig.ts'
+import { until } from './wait.ts'
 
 export const idsOf = (count: number) => Array.from({ length: count }, (_, index) => `m${index}`)
 

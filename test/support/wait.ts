@@ -1,7 +1,7 @@
 /** Ways to wait for an event. None of them bounds the time that a correct test may take. */
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers/promises'
-import { HANG_MS, within } from './real-time.js'
+import { HANG_MS, within } from './real-time.ts'
 
 /** Waits until the condition holds. Only a test that hangs fails here, with the name of the condition. */
 export function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {

@@ -4,7 +4,7 @@ import { mergeMap, outlastOutages, pipe, run } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { wait } from '../support/pipelines.js'
+import { wait } from '../support/pipelines.ts'
 
 const sweep = (program, options = {}) =>
   cancelSweep({ arrivals: 'ab-c', frames: 8, scenario: (_, helpers) => program(helpers.queue, helpers), ...options })

@@ -3,9 +3,9 @@ import { collect, deadLetter, InvalidOptionError, mergeMap, pipe, type QueueSour
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { finalize, NEVER } from 'rxjs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { StoredMessage } from '../../src/contract/driver/driver.js'
-import { type Findings, verify } from '../../src/testing/sweep-checks.js'
-import { takes } from '../support/marbles/handlers.js'
+import type { StoredMessage } from '../../src/contract/driver/driver.ts'
+import { type Findings, verify } from '../../src/testing/sweep-checks.ts'
+import { takes } from '../support/marbles/handlers.ts'
 
 const none = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 

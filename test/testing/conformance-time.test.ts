@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { timeOf } from '../../conformance/time.js'
+import { timeOf } from '../../conformance/time.ts'
 
 it('a pause of a scenario sets no negative delay, even if the process stalls between any two looks at the clock', async () => {
   let now = 0

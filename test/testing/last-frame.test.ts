@@ -4,7 +4,7 @@ import { type MarbleHelpers, type MarbleOptions, marbles, type TestQueue } from 
 import { Workflow } from 'millrace/workflow'
 import { delay, filter, firstValueFrom, from, interval, lastValueFrom, NEVER, type Observable, of, timer } from 'rxjs'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { failsAfter, failsOnce, takes } from '../support/marbles/handlers.js'
+import { failsAfter, failsOnce, takes } from '../support/marbles/handlers.ts'
 
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE

@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { defer, delay, firstValueFrom, interval, merge, NEVER, of, take, throwError, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { takes } from '../support/marbles/handlers.js'
-import { tick } from '../support/wait.js'
+import { takes } from '../support/marbles/handlers.ts'
+import { tick } from '../support/wait.ts'
 
 /** Taken before the tests, so it stays real. */
 const realSleep = promisify(setTimeout)

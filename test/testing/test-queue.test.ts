@@ -2,7 +2,7 @@ import { mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { NEVER } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { counts, frames, takes } from '../support/marbles/handlers.js'
+import { counts, frames, takes } from '../support/marbles/handlers.ts'
 
 describe('a store with latencies', () => {
   it('grants a message while its consumer is cancelled, which releases it after the answer', () =>

@@ -4,7 +4,7 @@ import { validateHeaderValue } from 'node:http'
 import { Queue } from 'millrace'
 import { NonRetryableError } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { DAY, inVirtualTime, range, wait } from '../support/workflow/world.js'
+import { DAY, inVirtualTime, range, wait } from '../support/workflow/world.ts'
 
 const MINUTE = 60_000
 const quiet = { onWarning() {} }

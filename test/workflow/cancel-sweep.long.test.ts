@@ -4,7 +4,7 @@
 import type { Backend, SinkOptions } from 'millrace'
 import { type DoContext, NonRetryableError, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, all, counted, inVirtualTime, range, viewOf, wait } from '../support/workflow/world.js'
+import { aborted, all, counted, inVirtualTime, range, viewOf, wait } from '../support/workflow/world.ts'
 
 type Ending = 'done' | 'failed' | 'cancelled'
 /** Runs the workers of a program on a view of the store. */

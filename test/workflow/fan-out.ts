@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { range, type World } from '../support/workflow/world.js'
+import { range, type World } from '../support/workflow/world.ts'
 
 /** Plays a run that awaits so many steps at once, whose worker has 100 lanes. Fulfils with the calls of its function. */
 export async function callsOfFanOut({ task, flow, quiet }: World, steps: number): Promise<number> {

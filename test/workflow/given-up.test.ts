@@ -1,7 +1,7 @@
 import { memoryBackend } from 'millrace/memory'
 import { Task, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { onFakeClock } from '../support/fake-clock.js'
+import { onFakeClock } from '../support/fake-clock.ts'
 
 it('a run fails with the last error of a step whose retry an operator has given up', () =>
   onFakeClock(async () => {

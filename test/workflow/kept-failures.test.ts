@@ -1,7 +1,7 @@
 /** A run for which a retry has work to do is work that was never done, as a dead letter is. */
 import { NonRetryableError } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { inVirtualTime, wait } from '../support/workflow/world.js'
+import { inVirtualTime, wait } from '../support/workflow/world.ts'
 
 const DAY_MS = 86_400_000
 const refuses = () => Promise.reject(new NonRetryableError('no'))

@@ -3,7 +3,7 @@ import type { Backend } from 'millrace'
 import type { ClaimReply } from 'millrace/driver'
 import { type Run, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { all, inVirtualTime, range, until, untilStep, viewOf, type World, wait } from '../support/workflow/world.js'
+import { all, inVirtualTime, range, until, untilStep, viewOf, type World, wait } from '../support/workflow/world.ts'
 
 const LANES = 2
 const ANNAS = range(24).map((n) => `anna ${n}`)

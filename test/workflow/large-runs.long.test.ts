@@ -1,8 +1,8 @@
 import { Redis } from 'ioredis'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startRedis } from '../support/servers/redis-server.js'
-import { inVirtualTime, on, range, wait } from '../support/workflow/world.js'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { inVirtualTime, on, range, wait } from '../support/workflow/world.ts'
 
 describe('a run refuses', () => {
   it('to send more than one large map in an activation, and sends the others later', () =>

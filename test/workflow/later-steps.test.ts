@@ -1,7 +1,7 @@
 /** A run must keep some state, and forget the rest, when it is retried, restarted or replaced. */
 import type { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { inVirtualTime, untilStep, wait } from '../support/workflow/world.js'
+import { inVirtualTime, untilStep, wait } from '../support/workflow/world.ts'
 
 const ONCE = { maxDeliveries: 1 }
 

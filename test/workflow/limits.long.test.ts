@@ -2,7 +2,7 @@
 import { Queue } from 'millrace'
 import { type Run, Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, DAY, inVirtualTime, range, untilStep, viewOf, type World } from '../support/workflow/world.js'
+import { aborted, DAY, inVirtualTime, range, untilStep, viewOf, type World } from '../support/workflow/world.ts'
 
 const MIB = 1024 * 1024
 

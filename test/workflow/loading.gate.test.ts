@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { ENTRY_FILES } from '../support/entry-files.js'
+import { ENTRY_FILES } from '../support/entry-files.ts'
 
 const ROOT = new URL('../../', import.meta.url)
 

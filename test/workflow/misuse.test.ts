@@ -3,7 +3,7 @@ import type { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import type { Run } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { counted, inVirtualTime, on, range, until, wait } from '../support/workflow/world.js'
+import { counted, inVirtualTime, on, range, until, wait } from '../support/workflow/world.ts'
 
 /** Gives up in the end, so that a fault fails the test and does not freeze it. */
 async function retry(attempt: (n: number) => unknown, tries: number[] = []): Promise<unknown> {

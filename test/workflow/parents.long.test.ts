@@ -1,7 +1,7 @@
 /** The place of a run that waits for child runs. `cases/parents.ts` has the rules that each backend must keep. */
 import { type Run, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { inVirtualTime, range, until, untilStep, viewOf, wait } from '../support/workflow/world.js'
+import { inVirtualTime, range, until, untilStep, viewOf, wait } from '../support/workflow/world.ts'
 
 const HOUR = 3_600_000
 const ONE_FOR_EACH_KEY = { perKey: { concurrency: 1 } }

@@ -3,8 +3,8 @@ import type { Backend } from 'millrace'
 import { NonRetryableError, type Run, Task, Workflow } from 'millrace/workflow'
 import type { SchedulerLike } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { gate } from '../support/wait.js'
-import { all, inVirtualTime, until, untilStep, viewOf, wait } from '../support/workflow/world.js'
+import { gate } from '../support/wait.ts'
+import { all, inVirtualTime, until, untilStep, viewOf, wait } from '../support/workflow/world.ts'
 
 const LEASE_MS = 1_000
 

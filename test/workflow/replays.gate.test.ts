@@ -2,8 +2,8 @@
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { on, range, viewOf, wait } from '../support/workflow/world.js'
-import { callsOfFanOut } from './fan-out.js'
+import { on, range, viewOf, wait } from '../support/workflow/world.ts'
+import { callsOfFanOut } from './fan-out.ts'
 
 it('a fan-out of 100 steps calls its function once, also in a busy store in memory', () =>
   on(memoryBackend(), async (world) => expect(await callsOfFanOut(world, 100)).toBe(1)))

@@ -4,12 +4,12 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, describe, expect, it } from 'vitest'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { startRedis } from '../support/servers/redis-server.js'
-import { freshPath } from '../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../support/steady-clock.js'
-import { on } from '../support/workflow/world.js'
-import { callsOfFanOut } from './fan-out.js'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { startRedis } from '../support/servers/redis-server.ts'
+import { freshPath } from '../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../support/steady-clock.ts'
+import { on } from '../support/workflow/world.ts'
+import { callsOfFanOut } from './fan-out.ts'
 
 ignoreStalls()
 

@@ -3,7 +3,7 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { Task, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { served } from '../support/http/client.js'
+import { served } from '../support/http/client.ts'
 
 function setUp(work, options = {}) {
   const backend = faultyBackend(memoryBackend())

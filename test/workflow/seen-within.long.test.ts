@@ -2,8 +2,8 @@
 import { postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll, expect, it } from 'vitest'
-import { startPostgres } from '../support/servers/postgres/server.js'
-import { on, until } from '../support/workflow/world.js'
+import { startPostgres } from '../support/servers/postgres/server.ts'
+import { on, until } from '../support/workflow/world.ts'
 
 const server = await startPostgres()
 const client = new pg.Client(server.url)

@@ -1,7 +1,7 @@
 /** A person's view of a run may be old. A call that names that view reaches nothing else. */
 import { NonRetryableError, type Run, type Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { all, DAY, inVirtualTime, wait } from '../support/workflow/world.js'
+import { all, DAY, inVirtualTime, wait } from '../support/workflow/world.ts'
 
 const refuses = () => Promise.reject(new NonRetryableError('no'))
 const settle = () => wait(1_000)

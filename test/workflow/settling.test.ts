@@ -2,9 +2,9 @@ import { type Backend, batch, consume, type Delivery, type Failure, mergeMap, pi
 import { memoryBackend } from 'millrace/memory'
 import type { End } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { served } from '../support/http/client.js'
-import { backendOn, connect, freshPath } from '../support/sources/sqlite/rig.js'
-import { DAY, inVirtualTime, on, until, type World } from '../support/workflow/world.js'
+import { served } from '../support/http/client.ts'
+import { backendOn, connect, freshPath } from '../support/sources/sqlite/rig.ts'
+import { DAY, inVirtualTime, on, until, type World } from '../support/workflow/world.ts'
 
 type Way = (queue: Queue<number>, world: World) => Promise<unknown>
 

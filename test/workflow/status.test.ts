@@ -1,6 +1,6 @@
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { all, counted, inVirtualTime, range, until, wait } from '../support/workflow/world.js'
+import { all, counted, inVirtualTime, range, until, wait } from '../support/workflow/world.ts'
 
 describe('status', () => {
   it('says what each step waits for', () =>

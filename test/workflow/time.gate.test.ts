@@ -2,8 +2,8 @@ import { ClosedError } from 'millrace'
 import { type Run, Task, Workflow } from 'millrace/workflow'
 import { filter } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { scaled } from '../support/scale.js'
-import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from '../support/workflow/world.js'
+import { scaled } from '../support/scale.ts'
+import { counted, DAY, inVirtualTime, range, until, viewOf, wait } from '../support/workflow/world.ts'
 
 describe('the timers of a run', () => {
   it('sleep for a week in two activations', () =>

@@ -1,7 +1,7 @@
 /** The parts of BullMQ and Bottleneck that the bad day uses. */
-import type { Row } from '../../../examples/bad-day/client.js'
-import type { TenantFile } from '../../../examples/bad-day/pipeline.js'
-import { importPeer } from '../peers.js'
+import type { Row } from '../../../examples/bad-day/client.ts'
+import type { TenantFile } from '../../../examples/bad-day/pipeline.ts'
+import { importPeer } from '../peers.ts'
 
 /** The rows below `next` are finished, except those in `open`. */
 interface Progress {

@@ -5,8 +5,8 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { RetryAfter } from 'millrace'
-import { BadRow, Client, type Row } from '../../../examples/bad-day/client.js'
-import { connectionOf, importLibraries, type Job } from './libraries.js'
+import { BadRow, Client, type Row } from '../../../examples/bad-day/client.ts'
+import { connectionOf, importLibraries, type Job } from './libraries.ts'
 
 const ROWS_IN_FLIGHT = 32
 const TIMEOUT_MS = 10_000

@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { Etcd3, type Lease } from 'etcd3'
-import type { Consume, Payload } from '../messages.js'
-import { LEASE_MS, type Product, type Store } from './store.js'
+import type { Consume, Payload } from '../messages.ts'
+import { LEASE_MS, type Product, type Store } from './store.ts'
 
 /** The number of messages in a transaction that fills the queue. */
 const GROUP = 100

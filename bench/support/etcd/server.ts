@@ -1,5 +1,5 @@
 /** A throwaway server that all contenders of a run share. */
-import { type EtcdServer, startEtcd } from '../../../test/support/servers/etcd-server.js'
+import { type EtcdServer, startEtcd } from '../../../test/support/servers/etcd-server.ts'
 
 /** More than the default, because the history of the runs would fill the server. */
 const QUOTA_BYTES = 4 * 1024 * 1024 * 1024

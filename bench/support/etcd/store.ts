@@ -1,5 +1,5 @@
 /** The interface that a contender on etcd implements. */
-import type { Consume, Payload } from '../messages.js'
+import type { Consume, Payload } from '../messages.ts'
 
 /** The lease of every contender that has leases. */
 export const LEASE_MS = 30_000

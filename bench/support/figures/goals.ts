@@ -1,8 +1,8 @@
 /** The goals for the figures of the manual. */
-import { BUSY, IDLE } from '../recommended/fleet.js'
-import { formatTable } from '../report.js'
-import { KEYED, ratioOf } from './places.js'
-import type { Run } from './plan.js'
+import { BUSY, IDLE } from '../recommended/fleet.ts'
+import { formatTable } from '../report.ts'
+import { KEYED, ratioOf } from './places.ts'
+import type { Run } from './plan.ts'
 
 const FAR = '2 ms away: 64 lanes'
 

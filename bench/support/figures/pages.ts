@@ -1,9 +1,9 @@
 /** Finds the places of the figures in the page on performance and in the README, and fills them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PLACES, rateOf } from './places.js'
-import type { Run } from './plan.js'
-import { figure } from './results.js'
+import { PLACES, rateOf } from './places.ts'
+import type { Run } from './plan.ts'
+import { figure } from './results.ts'
 
 /** `pattern` matches the text that a run replaces, and nothing else. */
 interface Place {

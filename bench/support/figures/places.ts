@@ -1,9 +1,9 @@
 /** The texts that `figures.ts` writes. Each has a place of its name in the page on performance. */
-import { COLUMNS, hasMeasuredMachine, type LoadName, type StoreName, titleOf } from '../fleet/loads.js'
-import { versionOf } from '../header.js'
-import { BUSY } from '../recommended/fleet.js'
-import type { Run } from './plan.js'
-import { factor, figure, type Results, table } from './results.js'
+import { COLUMNS, hasMeasuredMachine, type LoadName, type StoreName, titleOf } from '../fleet/loads.ts'
+import { versionOf } from '../header.ts'
+import { BUSY } from '../recommended/fleet.ts'
+import type { Run } from './plan.ts'
+import { factor, figure, type Results, table } from './results.ts'
 
 const STORES = { redis: 'Redis', postgres: 'PostgreSQL', sqlite: 'SQLite', etcd: 'etcd', memory: 'memory' }
 type Store = keyof typeof STORES

@@ -1,5 +1,5 @@
 /** The benches behind the figures of the manual. */
-import type { Results } from './results.js'
+import type { Results } from './results.ts'
 
 export interface Step {
   /** The name of a bench, and its arguments. */

@@ -1,6 +1,6 @@
 /** Looks up the results of one run of the benches, and words their numbers. */
-import type { Result } from '../results.js'
-import { pairedRatio, quantile } from '../statistics.js'
+import type { Result } from '../results.ts'
+import { pairedRatio, quantile } from '../statistics.ts'
 
 const RATE = 'operations/s'
 

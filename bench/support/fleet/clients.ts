@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Queue } from 'millrace'
-import { PAYLOAD, type Payload } from '../messages.js'
-import { numbers } from '../numbers.js'
-import { importPeer } from '../peers.js'
-import { graphileUtils, startBoss, startGraphile } from '../postgres/peers.js'
-import { importFrom } from '../release/last.js'
-import { type Entrant, LANES, LOADS, type Load } from './loads.js'
+import { PAYLOAD, type Payload } from '../messages.ts'
+import { numbers } from '../numbers.ts'
+import { importPeer } from '../peers.ts'
+import { graphileUtils, startBoss, startGraphile } from '../postgres/peers.ts'
+import { importFrom } from '../release/last.ts'
+import { type Entrant, LANES, LOADS, type Load } from './loads.ts'
 
 export type JobOptions = Readonly<{ id?: string; key?: string; delayMs?: number }>
 

@@ -1,5 +1,5 @@
 /** The goals of the bench `fleet`. */
-import { COLUMNS, type LoadName, type StoreName } from './loads.js'
+import { COLUMNS, type LoadName, type StoreName } from './loads.ts'
 
 /** Returns a figure of one build, or NaN if the run lacks that row. */
 export type Lookup = (store: StoreName, load: LoadName, workers: number, column: string) => number

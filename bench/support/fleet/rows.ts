@@ -1,14 +1,14 @@
 /** Measures the rows of one entrant, on a server behind a slow network. */
 import { cpus } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type CountingProxy, PARSERS, startCounting } from '../counting-proxy.js'
-import { sum } from '../numbers.js'
-import type { Store } from '../recommended/stores.js'
-import { Remote } from '../remote.js'
-import type { Amounts } from '../scenario.js'
-import { scaled } from '../trial.js'
-import { COLUMNS, type Entrant, LOADS, type Load, ROUND_TRIP_MS } from './loads.js'
-import type { Verbs } from './service-process.js'
+import { type CountingProxy, PARSERS, startCounting } from '../counting-proxy.ts'
+import { sum } from '../numbers.ts'
+import type { Store } from '../recommended/stores.ts'
+import { Remote } from '../remote.ts'
+import type { Amounts } from '../scenario.ts'
+import { scaled } from '../trial.ts'
+import { COLUMNS, type Entrant, LOADS, type Load, ROUND_TRIP_MS } from './loads.ts'
+import type { Verbs } from './service-process.ts'
 
 let queues = 0
 

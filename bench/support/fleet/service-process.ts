@@ -4,13 +4,13 @@
  */
 import { randomInt, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { until } from '../../../test/support/wait.js'
-import { numbers, sum } from '../numbers.js'
-import { serve } from '../remote.js'
-import { quantile } from '../statistics.js'
-import { scaled } from '../trial.js'
-import { type JobOptions, type Library, libraryOf, type Producer } from './clients.js'
-import { type Entrant, KEYS, LANES, LOADS, type Load, MEAN_JOB_MS } from './loads.js'
+import { until } from '../../../test/support/wait.ts'
+import { numbers, sum } from '../numbers.ts'
+import { serve } from '../remote.ts'
+import { quantile } from '../statistics.ts'
+import { scaled } from '../trial.ts'
+import { type JobOptions, type Library, libraryOf, type Producer } from './clients.ts'
+import { type Entrant, KEYS, LANES, LOADS, type Load, MEAN_JOB_MS } from './loads.ts'
 
 /** The producer keeps so many open jobs for each lane. That is enough for a prefetch and for the delayed jobs. */
 const JOBS_PER_LANE = 2 + scaled(8)

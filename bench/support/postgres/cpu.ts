@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { PostgresServer } from '../../../test/support/servers/postgres/server.js'
-import { sum } from '../numbers.js'
+import type { PostgresServer } from '../../../test/support/servers/postgres/server.ts'
+import { sum } from '../numbers.ts'
 
 const US_PER_CLOCK_TICK = 10_000
 

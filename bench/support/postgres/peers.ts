@@ -1,6 +1,6 @@
 /** pg-boss and graphile-worker. Each interface has only the part of its package that the bench uses. */
 import assert from 'node:assert/strict'
-import { importPeer } from '../peers.js'
+import { importPeer } from '../peers.ts'
 
 export type Stop = () => Promise<unknown>
 

@@ -1,12 +1,12 @@
 /** The worker processes of one contender. They keep their queue through all rounds. */
 
-import { sum } from '../numbers.js'
-import { Remote } from '../remote.js'
-import type { Contender, Sample } from '../scenario.js'
-import { scaled } from '../trial.js'
-import type { Entrant } from './entrants.js'
-import type { Place, Store } from './stores.js'
-import type { Verbs } from './worker-process.js'
+import { sum } from '../numbers.ts'
+import { Remote } from '../remote.ts'
+import type { Contender, Sample } from '../scenario.ts'
+import { scaled } from '../trial.ts'
+import type { Entrant } from './entrants.ts'
+import type { Place, Store } from './stores.ts'
+import type { Verbs } from './worker-process.ts'
 
 /** `ms` is the time for which a handler waits. With `isFromStart`, the measurement begins at the worker's first message. */
 export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & { readonly isFromStart?: boolean }

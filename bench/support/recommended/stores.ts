@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
-import { startPostgres } from '../../../test/support/servers/postgres/server.js'
-import { cpuUsOf } from '../../../test/support/servers/redis-info.js'
-import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.js'
-import { Server as EtcdServer } from '../etcd/server.js'
-import { cpuUsOfPostgres } from '../postgres/cpu.js'
-import { Server } from '../redis/server.js'
+import { startPostgres } from '../../../test/support/servers/postgres/server.ts'
+import { cpuUsOf } from '../../../test/support/servers/redis-info.ts'
+import { startTcpProxy } from '../../../test/support/servers/tcp-proxy.ts'
+import { Server as EtcdServer } from '../etcd/server.ts'
+import { cpuUsOfPostgres } from '../postgres/cpu.ts'
+import { Server } from '../redis/server.ts'
 
 /** The place of one contender's queue. */
 export interface Place {

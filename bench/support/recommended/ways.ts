@@ -1,7 +1,7 @@
 /** The ways to consume a queue, each as the manual writes it. All keep at most `lanes` jobs running. */
 import { batch, type Delivery, handle, mapPayload, mergeMap, pipe, type Queue, run, toReadable } from 'millrace'
 import * as rx from 'rxjs'
-import type { Payload } from '../messages.js'
+import type { Payload } from '../messages.ts'
 
 interface Work {
   readonly queue: Queue<Payload>

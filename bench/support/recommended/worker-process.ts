@@ -1,7 +1,7 @@
 /** One worker of a contender. It measures inside the handler, because a busy library may starve timers and messages. */
-import { documentOf, PAYLOAD } from '../messages.js'
-import { serve } from '../remote.js'
-import { type Client, type Entrant, openClient } from './entrants.js'
+import { documentOf, PAYLOAD } from '../messages.ts'
+import { serve } from '../remote.ts'
+import { type Client, type Entrant, openClient } from './entrants.ts'
 
 /** etcd takes no more in one call. */
 const [BATCH, BATCH_BYTES] = [500, 1_000_000]

@@ -1,7 +1,7 @@
 /** bee-queue: without events, removes finished jobs, and checks for stalled jobs as its guide recommends. */
-import type { Payload } from '../messages.js'
-import { importPeer } from '../peers.js'
-import type { Address, Product } from './store.js'
+import type { Payload } from '../messages.ts'
+import { importPeer } from '../peers.ts'
+import type { Address, Product } from './store.ts'
 
 /** The part of bee-queue that the bench uses. */
 interface BeeModule {

@@ -1,7 +1,7 @@
 /** BullMQ: removes finished jobs, and keeps its other defaults. */
-import type { Payload } from '../messages.js'
-import { importPeer } from '../peers.js'
-import { type Address, LEASE_MS, type Product } from './store.js'
+import type { Payload } from '../messages.ts'
+import { importPeer } from '../peers.ts'
+import { type Address, LEASE_MS, type Product } from './store.ts'
 
 /** The part of BullMQ that the bench uses. */
 interface Bullmq {

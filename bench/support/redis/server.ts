@@ -1,9 +1,9 @@
 /** A throwaway server that all contenders of a run share. */
 import { Redis } from 'ioredis'
-import { cpuUsOf, type Info, infoOf } from '../../../test/support/servers/redis-info.js'
-import { type RedisServer, startRedis } from '../../../test/support/servers/redis-server.js'
-import { type Sample, timed } from '../scenario.js'
-import type { Address } from './store.js'
+import { cpuUsOf, type Info, infoOf } from '../../../test/support/servers/redis-info.ts'
+import { type RedisServer, startRedis } from '../../../test/support/servers/redis-server.ts'
+import { type Sample, timed } from '../scenario.ts'
+import type { Address } from './store.ts'
 
 export class Server {
   readonly address: Address

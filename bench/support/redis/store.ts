@@ -1,5 +1,5 @@
 /** The interface that each contender on Redis implements. */
-import type { Consume, Payload } from '../messages.js'
+import type { Consume, Payload } from '../messages.ts'
 
 /** The address of the server. */
 export interface Address {

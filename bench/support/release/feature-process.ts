@@ -1,8 +1,8 @@
 /** Runs the loads of `features.ts` with one build, one after the other. So the code that they share stays warm. */
-import { serve } from '../remote.js'
-import { FEATURES, type Feature } from './features.js'
-import type { Build, Round } from './loads.js'
-import { openBuild, type Target } from './open-build.js'
+import { serve } from '../remote.ts'
+import { FEATURES, type Feature } from './features.ts'
+import type { Build, Round } from './loads.ts'
+import { openBuild, type Target } from './open-build.ts'
 
 let stop: AbortController
 let build: Build

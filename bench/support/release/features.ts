@@ -8,8 +8,8 @@ import { randomUUID } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Delivery, EnqueueOptions, Queue, QueueOptions, QueueWorkerOptions, SourceOptions } from 'millrace'
 import * as rx from 'rxjs'
-import { PAYLOAD, type Payload } from '../messages.js'
-import { numbers } from '../numbers.js'
+import { PAYLOAD, type Payload } from '../messages.ts'
+import { numbers } from '../numbers.ts'
 import {
   type Build,
   closures,
@@ -20,8 +20,8 @@ import {
   splittingWith,
   threeStages,
   work,
-} from './loads.js'
-import { childRuns, longRun, postedValues, schedules, sleeps } from './run-loads.js'
+} from './loads.ts'
+import { childRuns, longRun, postedValues, schedules, sleeps } from './run-loads.ts'
 
 /** The lanes of a load that grows in another dimension. */
 export const LANES = 10

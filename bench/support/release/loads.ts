@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import type { Backend, PartOptions, Queue } from 'millrace'
 import type { Run, Task } from 'millrace/workflow'
-import { fill, PAYLOAD, type Payload } from '../messages.js'
-import { numbers, sum } from '../numbers.js'
+import { fill, PAYLOAD, type Payload } from '../messages.ts'
+import { numbers, sum } from '../numbers.ts'
 
 export interface Build {
   readonly millrace: typeof import('millrace')

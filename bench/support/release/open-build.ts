@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Backend } from 'millrace'
-import type { Payload } from '../messages.js'
-import type { Build } from './loads.js'
+import type { Payload } from '../messages.ts'
+import type { Build } from './loads.ts'
 
 export interface Target {
   /** The folder with the `dist` of the build. */

@@ -1,7 +1,7 @@
 /** One file whose rows pass an async call, and are saved in batches. The calls do nothing. */
 import assert from 'node:assert/strict'
-import { PAYLOAD } from '../messages.js'
-import type { Load, Round, Sink } from './loads.js'
+import { PAYLOAD } from '../messages.ts'
+import type { Load, Round, Sink } from './loads.ts'
 
 const SIZE = 500
 const SAVES_AT_ONCE = 2

@@ -1,9 +1,9 @@
 /** The loads of workflows whose cost could grow with the length of one run, and that of schedules. */
 import assert from 'node:assert/strict'
 import type { Run, Task, Workflow } from 'millrace/workflow'
-import { PAYLOAD } from '../messages.js'
-import { numbers, sum } from '../numbers.js'
-import type { Load } from './loads.js'
+import { PAYLOAD } from '../messages.ts'
+import { numbers, sum } from '../numbers.ts'
+import type { Load } from './loads.ts'
 
 type Workflows = typeof import('millrace/workflow')
 

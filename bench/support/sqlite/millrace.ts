@@ -1,8 +1,8 @@
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import type { Payload } from '../messages.js'
-import { storeOf } from '../millrace.js'
-import type { Product } from './store.js'
+import type { Payload } from '../messages.ts'
+import { storeOf } from '../millrace.ts'
+import type { Product } from './store.ts'
 
 export const millrace: Product = {
   name: 'millrace',

@@ -1,9 +1,9 @@
 /** plainjob: synchronous calls, one job at a time per worker, finished jobs stay in their table for a week. */
 
 import Database from 'better-sqlite3'
-import type { Payload } from '../messages.js'
-import { importPeer } from '../peers.js'
-import { POLL_MS, type Product } from './store.js'
+import type { Payload } from '../messages.ts'
+import { importPeer } from '../peers.ts'
+import { POLL_MS, type Product } from './store.ts'
 
 /** The part of plainjob that the bench uses. */
 interface Plainjob {

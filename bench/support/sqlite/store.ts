@@ -1,4 +1,4 @@
-import type { Consume, Payload } from '../messages.js'
+import type { Consume, Payload } from '../messages.ts'
 
 /** In WAL mode `full` syncs every commit. With `normal` a power cut may lose the last ones. */
 export type Durability = 'full' | 'normal'

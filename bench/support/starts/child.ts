@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { GCProfiler } from 'node:v8'
-import { fill, type Payload } from '../messages.js'
-import { promotedBytes } from '../old-generation.js'
-import { type Sample, timed } from '../scenario.js'
+import { fill, type Payload } from '../messages.ts'
+import { promotedBytes } from '../old-generation.ts'
+import { type Sample, timed } from '../scenario.ts'
 
 export interface Start {
   /** The folder with the `dist` of the build. */

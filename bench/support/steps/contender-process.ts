@@ -1,11 +1,11 @@
 /** Starts runs of three steps, and works on them. Each contender has its own process, because a workflow turns promise hooks on. */
 import assert from 'node:assert/strict'
-import { documentOf, type Payload } from '../messages.js'
-import { numbers } from '../numbers.js'
-import { importPeer } from '../peers.js'
-import type { Address } from '../redis/store.js'
-import { openBuild } from '../release/open-build.js'
-import { serve } from '../remote.js'
+import { documentOf, type Payload } from '../messages.ts'
+import { numbers } from '../numbers.ts'
+import { importPeer } from '../peers.ts'
+import type { Address } from '../redis/store.ts'
+import { openBuild } from '../release/open-build.ts'
+import { serve } from '../remote.ts'
 
 export interface Load {
   readonly address: Address

@@ -1,6 +1,6 @@
 /** The worker of one build in `beside.ts`. Answers `'start'` and `'stop'`, and sends the time whenever a handler starts. */
-import { now } from '../redis/store.js'
-import { openQueues, WAYS, type Way } from './builds.js'
+import { now } from '../redis/store.ts'
+import { openQueues, WAYS, type Way } from './builds.ts'
 
 const [build = '', way] = process.argv.slice(2)
 const queues = await openQueues(JSON.parse(build))

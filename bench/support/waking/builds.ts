@@ -1,7 +1,7 @@
 /** The queues of one build, and the ways in which its worker waits. */
 import type * as Millrace from 'millrace'
-import type { Payload } from '../messages.js'
-import { importFrom } from '../release/last.js'
+import type { Payload } from '../messages.ts'
+import { importFrom } from '../release/last.ts'
 
 export interface Build {
   /** The folder with the `dist` of the build. */

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { PAYLOAD } from '../messages.js'
-import { now } from '../redis/store.js'
-import type { Contender, Sample, Scenario } from '../scenario.js'
-import { scaled } from '../trial.js'
-import { CLIENTS, type Client, type ClientName } from './clients.js'
-import type { Metered, MeteredStore, Started, Store } from './stores.js'
+import { PAYLOAD } from '../messages.ts'
+import { now } from '../redis/store.ts'
+import type { Contender, Sample, Scenario } from '../scenario.ts'
+import { scaled } from '../trial.ts'
+import { CLIENTS, type Client, type ClientName } from './clients.ts'
+import type { Metered, MeteredStore, Started, Store } from './stores.ts'
 
 const FLEET = { workers: scaled(30), messages: scaled(100), apartMs: 50 }
 const SINGLE = { messages: scaled(200), meanPauseMs: 15 }

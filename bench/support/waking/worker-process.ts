@@ -1,6 +1,6 @@
 /** The second process of `waking.ts`. Sends the time when its workers have started, and whenever a handler starts. */
-import { now } from '../redis/store.js'
-import { CLIENTS, type ClientName } from './clients.js'
+import { now } from '../redis/store.ts'
+import { CLIENTS, type ClientName } from './clients.ts'
 
 const [name, address = '', workers] = process.argv.slice(2)
 const sendTime = async (): Promise<void> => void process.send?.(now())

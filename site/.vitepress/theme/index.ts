@@ -1,4 +1,3 @@
-// biome-ignore lint/correctness/useImportExtensions: the file is a style sheet
 import './style.css'
 
 export { default } from 'vitepress/theme'

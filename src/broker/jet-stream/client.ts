@@ -1,6 +1,6 @@
 /** A connection to NATS, as the adapter sees it: its calls, its errors, and its silence. */
-import { REAL_CLOCK, type Timer } from '../../contract/runtime/clock.js'
-import { refusal } from '../answers.js'
+import { REAL_CLOCK, type Timer } from '../../contract/runtime/clock.ts'
+import { refusal } from '../answers.ts'
 
 export interface NatsMessage {
   readonly subject: string

@@ -1,9 +1,9 @@
 /** A consumer of JetStream: its subjects, and what the server has last said about its settings and its backlog. */
 
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import { refusal } from '../answers.js'
-import { judged, NANOS_PER_MS, type NatsClient, request } from './client.js'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import { refusal } from '../answers.ts'
+import { judged, NANOS_PER_MS, type NatsClient, request } from './client.ts'
 
 /** A cluster that restarts or elects a leader can deny a consumer that it has. So a known consumer must be missing this long. */
 const MISSING_MS = 10_000

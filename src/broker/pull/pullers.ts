@@ -1,7 +1,7 @@
 /** Gives each consumer of an adapter its own puller. Several sources may share an adapter, each with its own lease and stop. */
-import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.js'
-import type { ReceiveTerms } from '../broker.js'
-import type { Intake, Message } from './intake.js'
+import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
+import type { ReceiveTerms } from '../broker.ts'
+import type { Intake, Message } from './intake.ts'
 
 /** A little more than a pull of JetStream lasts. A silent one must not keep the messages claimed. */
 const LAST_REQUESTS_MS = 1_500

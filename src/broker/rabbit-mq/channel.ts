@@ -5,9 +5,9 @@
  *
  * A message goes back to the queue when its lease or its delay is over. One that has only arrived waits without a limit.
  */
-import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.js'
-import type { Load } from '../load.js'
-import type { AmqpChannel, AmqpMessage } from './client.js'
+import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.ts'
+import type { Load } from '../load.ts'
+import type { AmqpChannel, AmqpMessage } from './client.ts'
 
 /** From RabbitMQ 4.3 on, only a `'retry'` counts towards the delivery limit of a quorum queue. */
 type Requeue = 'release' | 'retry'

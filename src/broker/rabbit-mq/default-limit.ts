@@ -4,7 +4,7 @@
  * AMQP has no call that shows the type of a queue. But a subscription with the argument of a stream is refused before it gets a message,
  * and the refusal names the type. That needs only the permission to read.
  */
-import type { AmqpChannel } from './client.js'
+import type { AmqpChannel } from './client.ts'
 
 export const NO_LIMIT = -1
 const DEFAULT_LIMIT = 20

@@ -1,5 +1,5 @@
 /** The prefetch that the flows of an adapter need. It outlasts an outage. */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 
 export const MAX_PREFETCH = 65_535
 /** A pushed message that waits so long is kept from other workers, and nears the server's `consumer_timeout`. */

@@ -1,8 +1,8 @@
 /** Reads the fields of a message of RabbitMQ, and counts its deliveries. */
 import { createHash, randomUUID } from 'node:crypto'
-import type { BrokerMessage } from '../broker.js'
-import { MAX_WAITING } from '../load.js'
-import type { AmqpMessage } from './client.js'
+import type { BrokerMessage } from '../broker.ts'
+import { MAX_WAITING } from '../load.ts'
+import type { AmqpMessage } from './client.ts'
 
 export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryCount: number): BrokerMessage<Receipt> {
   const { content, fields, properties } = raw

@@ -4,9 +4,9 @@
  * The first try that RabbitMQ confirms wins, and only then do the others close. An earlier close could end the only subscription of
  * an auto-delete queue, and RabbitMQ would delete that queue.
  */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import type { ReceiveTerms } from '../broker.js'
-import type { Subscription } from './subscription.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import type { ReceiveTerms } from '../broker.ts'
+import type { Subscription } from './subscription.ts'
 
 export class Opening {
   readonly #winner = Promise.withResolvers<Subscription>()

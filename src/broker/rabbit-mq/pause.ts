@@ -3,8 +3,8 @@
  *
  *     running ──a minute without a request──▶ paused ──a request──▶ running
  */
-import { REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.js'
-import { MAX_UNWANTED_MS } from './demand.js'
+import { REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.ts'
+import { MAX_UNWANTED_MS } from './demand.ts'
 
 /** A call that fails has closed the channel, which the next receive reports. */
 interface Prefetch {

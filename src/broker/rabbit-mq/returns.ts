@@ -4,9 +4,9 @@
  * When about 32 settlements of a channel are on their way to such a queue, RabbitMQ groups the further ones by subscription, and
  * each fetch counts as a subscription. AMQP confirms no requeue. So they go in small groups, and the queue's length shows their arrival.
  */
-import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/runtime/clock.js'
-import type { Arrived } from './channel.js'
-import { type AmqpChannel, openChannel, type RabbitMqClient } from './client.js'
+import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/runtime/clock.ts'
+import type { Arrived } from './channel.ts'
+import { type AmqpChannel, openChannel, type RabbitMqClient } from './client.ts'
 
 const GROUP_SIZE = 15
 /** The rest then goes at once, because a stop has a deadline. */

@@ -5,10 +5,10 @@
  * While the prefetch is full and cannot grow, a second channel fetches messages one by one. That needs its own channel, because some
  * queues refuse a fetch by closing the channel. Two channels keep no order, so no settlement may cause a push during a fetch.
  */
-import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.js'
-import type { ReceiveTerms } from '../broker.js'
-import { Load } from '../load.js'
-import { type Arrived, RabbitChannel, type Window } from './channel.js'
+import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
+import type { ReceiveTerms } from '../broker.ts'
+import { Load } from '../load.ts'
+import { type Arrived, RabbitChannel, type Window } from './channel.ts'
 import {
   type AmqpChannel,
   type AmqpMessage,
@@ -17,12 +17,12 @@ import {
   hasVersion,
   openChannel,
   type RabbitMqClient,
-} from './client.js'
-import type { Demand } from './demand.js'
-import { countInHeader } from './messages.js'
-import { Pause } from './pause.js'
-import { PUSH_MS, Pushes } from './pushes.js'
-import { Returns } from './returns.js'
+} from './client.ts'
+import type { Demand } from './demand.ts'
+import { countInHeader } from './messages.ts'
+import { Pause } from './pause.ts'
+import { PUSH_MS, Pushes } from './pushes.ts'
+import { Returns } from './returns.ts'
 
 /** The push that follows an ack needs a moment. */
 const MIN_WAIT_MS = 10

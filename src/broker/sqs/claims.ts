@@ -1,6 +1,6 @@
 /** Remembers when the claimed messages of a queue came, and when the last ones were acked. */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import { MAX_BATCH } from './client.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import { MAX_BATCH } from './client.ts'
 
 /** SQS hides a message for twelve hours from its receive at most. A minute is left for the calls to travel. */
 const MAX_HIDDEN_MS = 12 * 3_600_000 - 60_000

@@ -1,9 +1,9 @@
 /** The client of the AWS SDK, as the adapter sees it: its calls, its errors, and its silence. */
 
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import { every, REAL_CLOCK, type Timer } from '../../contract/runtime/clock.js'
-import { has } from '../../contract/validation/check-options.js'
-import { refusal } from '../answers.js'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import { every, REAL_CLOCK, type Timer } from '../../contract/runtime/clock.ts'
+import { has } from '../../contract/validation/check-options.ts'
+import { refusal } from '../answers.ts'
 
 /** The fields of a response of the AWS SDK, which may all be missing. */
 type Answer<Fields> = { readonly [K in keyof Fields]?: Fields[K] | undefined }

@@ -3,8 +3,8 @@
  *
  * The followers share the lease of the head, and have no timer of their own. So when the engine loses the head, their leases end too.
  */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import { type Intake, type LeaseVerbs, MAX_AGE_MS, type Message } from '../pull/intake.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import { type Intake, type LeaseVerbs, MAX_AGE_MS, type Message } from '../pull/intake.ts'
 
 export class Group {
   readonly followers: Message[] = []

@@ -5,11 +5,11 @@
  *     the head is extended                             the followers are extended
  *     the head is released or lost, or a stop begins   the followers are released
  */
-import type { Broker } from '../broker.js'
-import type { Intake, Message } from '../pull/intake.js'
-import { Group } from './group.js'
-import type { Redrive } from './redrive.js'
-import { Setbacks } from './setbacks.js'
+import type { Broker } from '../broker.ts'
+import type { Intake, Message } from '../pull/intake.ts'
+import { Group } from './group.ts'
+import type { Redrive } from './redrive.ts'
+import { Setbacks } from './setbacks.ts'
 
 export type Verbs = Pick<Broker<string>, 'ack' | 'release' | 'extend'>
 

@@ -5,14 +5,14 @@
  *
  * While idle, one long poll is open. In a backlog, short polls run side by side, and each answer allows one more.
  */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import type { ReceiveTerms } from '../broker.js'
-import type { Intake, Message } from '../pull/intake.js'
-import type { Puller } from '../pull/pullers.js'
-import type { Claims } from './claims.js'
-import { afterSilence, judged, MAX_BATCH, SILENCE_MS, type SqsClient, type SqsMessage, seconds } from './client.js'
-import type { Groups } from './groups.js'
-import type { Redrive } from './redrive.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import type { ReceiveTerms } from '../broker.ts'
+import type { Intake, Message } from '../pull/intake.ts'
+import type { Puller } from '../pull/pullers.ts'
+import type { Claims } from './claims.ts'
+import { afterSilence, judged, MAX_BATCH, SILENCE_MS, type SqsClient, type SqsMessage, seconds } from './client.ts'
+import type { Groups } from './groups.ts'
+import type { Redrive } from './redrive.ts'
 
 /** A silent request may still bring messages, so it stays open this long. Then it must free its socket. */
 const ABORT_MS = 60_000

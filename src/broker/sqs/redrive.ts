@@ -1,9 +1,9 @@
 /** Reads the redrive policy of a queue. A source works without that knowledge, so no failure of the read reaches the source. */
 
-import { BackendError } from '../../contract/errors/errors.js'
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import type { DeliveryLimit } from '../broker.js'
-import { callBounded, type SqsClient } from './client.js'
+import { BackendError } from '../../contract/errors/errors.ts'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import type { DeliveryLimit } from '../broker.ts'
+import { callBounded, type SqsClient } from './client.ts'
 
 const RETRY_MS = 60_000
 

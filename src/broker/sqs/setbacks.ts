@@ -4,8 +4,8 @@
  *
  * A request cannot name a group, and single messages cost ten times the requests. So one failure among successes ends no batches.
  */
-import { REAL_CLOCK as clock } from '../../contract/runtime/clock.js'
-import type { Message } from '../pull/intake.js'
+import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
+import type { Message } from '../pull/intake.ts'
 
 /** If a message has not come back so long after its delay, another worker probably has it. */
 const OVERDUE_MS = 2_000

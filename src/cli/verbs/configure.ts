@@ -2,14 +2,14 @@
  * Shows the shared settings of a queue, or the limits of a workflow, and changes them for all its processes.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { TURNS } from '../../contract/reserved/names.js'
-import { onDriver, onWorkflow } from '../../diagnosis/open.js'
-import type { Backend, SettingChanges } from '../../index.js'
-import { verb, YES } from '../arguments.js'
-import { mayGoOn } from '../confirm.js'
-import { type OutputOptions, print, table } from '../output.js'
-import { type OpenedQueue, onMessageOrRun } from '../store.js'
-import { exactOperand, milliseconds, wholeNumber } from '../values.js'
+import { TURNS } from '../../contract/reserved/names.ts'
+import { onDriver, onWorkflow } from '../../diagnosis/open.ts'
+import type { Backend, SettingChanges } from '../../index.ts'
+import { verb, YES } from '../arguments.ts'
+import { mayGoOn } from '../confirm.ts'
+import { type OutputOptions, print, table } from '../output.ts'
+import { type OpenedQueue, onMessageOrRun } from '../store.ts'
+import { exactOperand, milliseconds, wholeNumber } from '../values.ts'
 
 /** Commander cannot pass `null` on. */
 export const NONE = 'none'

@@ -1,10 +1,10 @@
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { type CopyReport, copyStore } from '../../copy/copy.js'
-import type { Backend } from '../../index.js'
-import { type OutputOptions, print, table } from '../output.js'
-import { ProgressLine } from '../progress.js'
-import { onBackend, URLS } from '../store.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { type CopyReport, copyStore } from '../../copy/copy.ts'
+import type { Backend } from '../../index.ts'
+import { type OutputOptions, print, table } from '../output.ts'
+import { ProgressLine } from '../progress.ts'
+import { onBackend, URLS } from '../store.ts'
 
 const LEFT_BEHIND: Readonly<Record<keyof CopyReport['leftBehind'], string>> = {
   ephemeral: 'Ephemeral queues, with their messages',

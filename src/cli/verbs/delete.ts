@@ -1,12 +1,12 @@
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { onWorkflow } from '../../diagnosis/open.js'
-import type { Workflow } from '../../workflow/index.js'
-import { verb, YES } from '../arguments.js'
-import { mayGoOn } from '../confirm.js'
-import { type OutputOptions, print } from '../output.js'
-import { onBackend } from '../store.js'
-import { workflowNamed } from './runs.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { onWorkflow } from '../../diagnosis/open.ts'
+import type { Workflow } from '../../workflow/index.ts'
+import { verb, YES } from '../arguments.ts'
+import { mayGoOn } from '../confirm.ts'
+import { type OutputOptions, print } from '../output.ts'
+import { onBackend } from '../store.ts'
+import { workflowNamed } from './runs.ts'
 
 const DELETED = {
   deleting: 'will be deleted by a worker of the workflow.',

@@ -6,14 +6,14 @@
  */
 import { randomUUID } from 'node:crypto'
 import { addAbortSignal, type Readable } from 'node:stream'
-import type { Encoded } from '../../contract/codecs/codec.js'
-import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.js'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { type EnqueueOptions, type Entry, InvalidOptionError, LimitError, QueueFullError } from '../../index.js'
-import { ADD_ARRAY, type Line, linesOf, refusingLoneArray } from '../json-lines.js'
-import { CLEAR_LINE, type OutputOptions, print } from '../output.js'
-import { fail, type OpenedQueue } from '../store.js'
-import { type Json, parseJson } from '../values.js'
+import type { Encoded } from '../../contract/codecs/codec.ts'
+import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.ts'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { type EnqueueOptions, type Entry, InvalidOptionError, LimitError, QueueFullError } from '../../index.ts'
+import { ADD_ARRAY, type Line, linesOf, refusingLoneArray } from '../json-lines.ts'
+import { CLEAR_LINE, type OutputOptions, print } from '../output.ts'
+import { fail, type OpenedQueue } from '../store.ts'
+import { type Json, parseJson } from '../values.ts'
 
 /** A larger batch is no faster, and keeps the workers of the store waiting. */
 const MAX_BATCH = 1_000

@@ -2,14 +2,14 @@
  * Lists the keys that have limits of their own, and shows or changes the limits of one key.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { onWorkflow } from '../../diagnosis/open.js'
-import type { KeyLimits, KeyLimitsEntry, Queue } from '../../index.js'
-import { verb } from '../arguments.js'
-import { type OutputOptions, print, printListing, table } from '../output.js'
-import { onMessageOrRun } from '../store.js'
-import { wholeNumber } from '../values.js'
-import { type Limit, limit, NONE } from './configure.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { onWorkflow } from '../../diagnosis/open.ts'
+import type { KeyLimits, KeyLimitsEntry, Queue } from '../../index.ts'
+import { verb } from '../arguments.ts'
+import { type OutputOptions, print, printListing, table } from '../output.ts'
+import { onMessageOrRun } from '../store.ts'
+import { wholeNumber } from '../values.ts'
+import { type Limit, limit, NONE } from './configure.ts'
 
 const HEAD = ['KEY', 'CONCURRENCY', 'RATE', 'RATE LIMITS']
 

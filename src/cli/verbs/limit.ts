@@ -2,13 +2,13 @@
  * The subcommand that shows a shared `rateLimit`, and ends its cooldown.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { askLimit } from '../../diagnosis/shared-limit.js'
-import { amount, duration } from '../../diagnosis/words.js'
-import type { Backend } from '../../index.js'
-import { verb } from '../arguments.js'
-import { type OutputOptions, print } from '../output.js'
-import { onBackend } from '../store.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { askLimit } from '../../diagnosis/shared-limit.ts'
+import { amount, duration } from '../../diagnosis/words.ts'
+import type { Backend } from '../../index.ts'
+import { verb } from '../arguments.ts'
+import { type OutputOptions, print } from '../output.ts'
+import { onBackend } from '../store.ts'
 
 interface LimitOptions extends OutputOptions {
   readonly key?: string

@@ -1,11 +1,11 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import type { PurgeState, Queue } from '../../index.js'
-import { queueVerb, STATES, YES } from '../arguments.js'
-import { mayGoOn } from '../confirm.js'
-import { type OutputOptions, print } from '../output.js'
-import { describeRouted, warnOfLetters } from '../routed-letters.js'
-import { type OpenedQueue, onQueue } from '../store.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import type { PurgeState, Queue } from '../../index.ts'
+import { queueVerb, STATES, YES } from '../arguments.ts'
+import { mayGoOn } from '../confirm.ts'
+import { type OutputOptions, print } from '../output.ts'
+import { describeRouted, warnOfLetters } from '../routed-letters.ts'
+import { type OpenedQueue, onQueue } from '../store.ts'
 
 interface PurgeOptions extends OutputOptions {
   readonly url: string

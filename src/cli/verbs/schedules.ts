@@ -2,13 +2,13 @@
  * The schedules of a store: lists them, pauses and resumes one, and runs one now.
  */
 import type { Command } from 'commander'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { ago, when } from '../../diagnosis/words.js'
-import type { Backend } from '../../index.js'
-import { type ListedSchedule, Schedules } from '../../workflow/index.js'
-import { verb } from '../arguments.js'
-import { cut, type OutputOptions, print, table } from '../output.js'
-import { onBackend } from '../store.js'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { ago, when } from '../../diagnosis/words.ts'
+import type { Backend } from '../../index.ts'
+import { type ListedSchedule, Schedules } from '../../workflow/index.ts'
+import { verb } from '../arguments.ts'
+import { cut, type OutputOptions, print, table } from '../output.ts'
+import { onBackend } from '../store.ts'
 
 const HEAD = ['SCHEDULES', 'NAME', 'WHEN', 'TO', 'LAST', 'NEXT', '']
 

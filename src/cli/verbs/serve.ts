@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander'
-import { verb } from '../arguments.js'
-import { onBackend } from '../store.js'
-import { wholeNumber } from '../values.js'
+import { verb } from '../arguments.ts'
+import { onBackend } from '../store.ts'
+import { wholeNumber } from '../values.ts'
 
 /** MILL on the keys of a phone. */
 const PORT = 6455
@@ -18,7 +18,7 @@ export function addServe(program: Command): void {
     .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
     .action(async (url, options) => {
       // No other subcommand loads the server.
-      const { serveStore } = await import('../serve.js')
+      const { serveStore } = await import('../serve.ts')
       await onBackend(url, (backend, signal) => serveStore(backend, options, signal), { isServer: true })
     })
 }

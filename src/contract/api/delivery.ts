@@ -3,8 +3,8 @@
  */
 // TypeScript knows `AsyncDisposable` only with this library, and the projects of users may not name it.
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { SqlTransaction } from '../driver/driver.js'
-import type { EnqueueOptions, ForwardTarget } from './entry.js'
+import type { SqlTransaction } from '../driver/driver.ts'
+import type { EnqueueOptions, ForwardTarget } from './entry.ts'
 
 /**
  * How a settlement ended.

@@ -1,7 +1,7 @@
 /**
  * A message on its way into a queue, and the store's answer.
  */
-import type { EnqueueStatus } from '../driver/driver.js'
+import type { EnqueueStatus } from '../driver/driver.ts'
 
 export interface EnqueueOptions {
   /**

@@ -2,9 +2,9 @@
  * A flow: a stream that is an RxJS Observable and an AsyncIterable.
  */
 import type { Observable } from 'rxjs'
-import type { Failure } from '../monitoring/events.js'
-import type { FlowReport } from '../monitoring/report.js'
-import type { OutlastOutagesOptions } from './outage.js'
+import type { Failure } from '../monitoring/events.ts'
+import type { FlowReport } from '../monitoring/report.ts'
+import type { OutlastOutagesOptions } from './outage.ts'
 
 /**
  * A stream of deliveries or results. Each subscription and each `for await` starts consumers of its own.

@@ -2,7 +2,7 @@
  * Handlers, and how their failures are retried.
  */
 import type { Observable } from 'rxjs'
-import type { Delivery } from './delivery.js'
+import type { Delivery } from './delivery.ts'
 
 /**
  * The return value of a handler: a stream of values (an Observable, an async iterable, the iterator of a generator), a

@@ -1,7 +1,7 @@
 /**
  * The question and the answer of `queue.peekPage`.
  */
-import type { DeadLetter, FinishedMessage, QueuedMessage } from './queue.js'
+import type { DeadLetter, FinishedMessage, QueuedMessage } from './queue.ts'
 
 /** The lists of a queue. `'finished'` is its `history`. */
 export type PageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'

@@ -1,4 +1,4 @@
-import type { RetryOutlook } from '../settings/retries.js'
+import type { RetryOutlook } from '../settings/retries.ts'
 
 /**
  * A message as `queue.get` shows it. A field is absent if the queue does not keep it. Times are epoch milliseconds

@@ -2,9 +2,9 @@
  * Middleware: code of the application around enqueues and handlers.
  */
 
-import type { ServerAddress } from '../driver/driver.js'
-import type { Delivery } from './delivery.js'
-import type { Enqueued, Entry } from './entry.js'
+import type { ServerAddress } from '../driver/driver.ts'
+import type { Delivery } from './delivery.ts'
+import type { Enqueued, Entry } from './entry.ts'
 
 /** A call that stores messages. */
 export interface EnqueueCall {

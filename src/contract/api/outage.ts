@@ -2,8 +2,8 @@
  * The options of `outlastOutages`, and the error with which user code says that a service is down.
  */
 
-import { keepNames, MillraceError, matchByCode } from '../errors/error-base.js'
-import type { Delivery } from './delivery.js'
+import { keepNames, MillraceError, matchByCode } from '../errors/error-base.ts'
+import type { Delivery } from './delivery.ts'
 
 export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
 

@@ -1,8 +1,8 @@
 /**
  * The options and results of a queue's methods.
  */
-import type { AsyncCodec, Codec } from '../codecs/codec.js'
-import type { StandardSchemaV1 } from '../codecs/schema.js'
+import type { AsyncCodec, Codec } from '../codecs/codec.ts'
+import type { StandardSchemaV1 } from '../codecs/schema.ts'
 import type {
   Backend,
   Ephemeral,
@@ -13,12 +13,12 @@ import type {
   Rate,
   Retention,
   StoredFinished,
-} from '../driver/driver.js'
-import type { MillraceWarning } from '../monitoring/events.js'
-import type { EnqueueOptions } from './entry.js'
-import type { Middleware } from './middleware.js'
+} from '../driver/driver.ts'
+import type { MillraceWarning } from '../monitoring/events.ts'
+import type { EnqueueOptions } from './entry.ts'
+import type { Middleware } from './middleware.ts'
 
-export type { Enqueued, EnqueueOptions, Entry, ForwardTarget } from './entry.js'
+export type { Enqueued, EnqueueOptions, Entry, ForwardTarget } from './entry.ts'
 
 /** The payload that producers pass: the input `In` of the queue's schema. Without one, or if it is `unknown`, the payload `T` itself. */
 export type Input<T, In> = [In] extends [never]

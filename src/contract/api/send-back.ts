@@ -1,7 +1,7 @@
 /**
  * The options and the answer of the calls that send routed dead letters back.
  */
-import type { DeadLetterFilter, ForwardTarget } from './queue.js'
+import type { DeadLetterFilter, ForwardTarget } from './queue.ts'
 
 /** Gives a dead letter a new payload. Pass one of the two options. */
 export interface RepairOptions {

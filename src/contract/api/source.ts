@@ -2,9 +2,9 @@
  * A source of deliveries.
  */
 import type { Observable } from 'rxjs'
-import type { Released, SourceEvent } from '../monitoring/events.js'
-import type { Delivery } from './delivery.js'
-import type { Flow } from './flow.js'
+import type { Released, SourceEvent } from '../monitoring/events.ts'
+import type { Delivery } from './delivery.ts'
+import type { Flow } from './flow.ts'
 
 /** How long each phase of a stop may take, in milliseconds. */
 export interface StopBounds {

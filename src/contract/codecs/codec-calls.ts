@@ -5,9 +5,9 @@
  * travels on unchanged, perhaps through a handler. So this file remembers which errors have come from a codec.
  */
 import { isAnyArrayBuffer } from 'node:util/types'
-import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from '../errors/errors.js'
-import { isolate } from '../runtime/background.js'
-import { type AsyncCodec, bytes, JSON_CODEC } from './codec.js'
+import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from '../errors/errors.ts'
+import { isolate } from '../runtime/background.ts'
+import { type AsyncCodec, bytes, JSON_CODEC } from './codec.ts'
 
 const DEFAULT_OUTAGE_MS = 1_000
 /** Otherwise `RetryAfter(0)` would make a busy loop. */

@@ -1,11 +1,11 @@
 /**
  * How payloads become bytes and come back.
  */
-import { describeValue, PayloadError } from '../errors/errors.js'
-import { boolean, checkOptions } from '../validation/check-options.js'
-import { remedyFor } from './codec-advice.js'
-import { withLongIntegers } from './json-changes.js'
-import { MAX_DEPTH, tooDeep } from './json-depth.js'
+import { describeValue, PayloadError } from '../errors/errors.ts'
+import { boolean, checkOptions } from '../validation/check-options.ts'
+import { remedyFor } from './codec-advice.ts'
+import { withLongIntegers } from './json-changes.ts'
+import { MAX_DEPTH, tooDeep } from './json-depth.ts'
 
 /** Encodes and decodes the payloads of a queue. */
 export interface Codec<T> {

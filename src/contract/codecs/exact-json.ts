@@ -2,9 +2,9 @@
  * Reads JSON without rounding its numbers. `JSON.parse` checks the syntax, and a second pass walks the tokens of the valid text,
  * and copies them. A reviver would get each number's text too, but no repeated name, and deep nesting would overflow its stack.
  */
-import { describeValue, PayloadError } from '../errors/errors.js'
-import { MAX_DEPTH, tooDeep } from './json-depth.js'
-import { endOfString } from './json-syntax-errors.js'
+import { describeValue, PayloadError } from '../errors/errors.ts'
+import { MAX_DEPTH, tooDeep } from './json-depth.ts'
+import { endOfString } from './json-syntax-errors.ts'
 
 const INTEGER = /^-?\d+$/
 

@@ -3,7 +3,7 @@
  *
  * Each decode asks. Such a number has 16 characters or more, so the search reads only every 16th byte of a usual payload.
  */
-import { isChangedFraction, isExact, isLongInteger, parseQuoting, Scanner } from './exact-json.js'
+import { isChangedFraction, isExact, isLongInteger, parseQuoting, Scanner } from './exact-json.ts'
 
 /** A `number` keeps all numbers of 15 digits. */
 const MIN_LENGTH = 16

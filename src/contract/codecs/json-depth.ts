@@ -1,4 +1,4 @@
-import { PayloadError } from '../errors/errors.js'
+import { PayloadError } from '../errors/errors.ts'
 
 // `JSON.stringify` overflows the stack at about 4,100.
 /** The nesting depth of objects and arrays in a JSON value. Deeper nesting causes a `PayloadError`. @limit A message */

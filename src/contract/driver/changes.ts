@@ -1,10 +1,10 @@
 /**
  * The arguments and the answers of the driver's verbs that change a queue. `driver.ts` has the verbs and their rules.
  */
-import { TokenExpiredError } from '../errors/errors.js'
-import type { WhenExpired } from '../settings/expiry.js'
-import type { NewCursor, NewLines } from './listings.js'
-import type { MessageOutage, NewOutage } from './stored-outages.js'
+import { TokenExpiredError } from '../errors/errors.ts'
+import type { WhenExpired } from '../settings/expiry.ts'
+import type { NewCursor, NewLines } from './listings.ts'
+import type { MessageOutage, NewOutage } from './stored-outages.ts'
 
 /** Identifies a request, so that the store can tell a retry from a new request. */
 export interface RequestToken {

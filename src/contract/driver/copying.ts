@@ -1,10 +1,10 @@
 /**
  * A queue and its messages on their way to another store, for `millrace copy`. Instants are epoch milliseconds.
  */
-import type { WhenExpired } from '../settings/expiry.js'
-import type { SharedSettings } from '../settings/settings.js'
-import type { LogLine, Page } from './listings.js'
-import type { OutageMark } from './stored-outages.js'
+import type { WhenExpired } from '../settings/expiry.ts'
+import type { SharedSettings } from '../settings/settings.ts'
+import type { LogLine, Page } from './listings.ts'
+import type { OutageMark } from './stored-outages.ts'
 
 /**
  * The states, in the order in which they are copied. If two messages have arrived in one millisecond, the one that is imported first stays

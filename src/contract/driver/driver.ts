@@ -4,8 +4,8 @@
  * Topics, groups and requests have names of their own: see `../reserved/names.ts`.
  */
 import type { Observable, SchedulerLike } from 'rxjs'
-import type { KeyLimits, KeyLimitsEntry, SharedSettings } from '../settings/settings.js'
-import type { BookReply, BookRequest } from './bookings.js'
+import type { KeyLimits, KeyLimitsEntry, SharedSettings } from '../settings/settings.ts'
+import type { BookReply, BookRequest } from './bookings.ts'
 import type {
   Cancel,
   CancelReply,
@@ -27,10 +27,10 @@ import type {
   SweepReply,
   TakeBackRequest,
   TakeBackResult,
-} from './changes.js'
-import type { ExportedMessage, ExportedQueue, ExportSelection, ImportBatch } from './copying.js'
-import type { DriverFeatures } from './features.js'
-import type { Hint } from './hints.js'
+} from './changes.ts'
+import type { ExportedMessage, ExportedQueue, ExportSelection, ImportBatch } from './copying.ts'
+import type { DriverFeatures } from './features.ts'
+import type { Hint } from './hints.ts'
 import type {
   Explanation,
   FoundHeads,
@@ -48,10 +48,10 @@ import type {
   StoredDeadLetter,
   StoredMessage,
   StoredOutcome,
-} from './listings.js'
-import type { StoreSpace } from './space.js'
-import type { FailingKeys } from './stored-outages.js'
-import type { RetryCount, RetryEnd, RetryPage, SeenRetry } from './waiting-retries.js'
+} from './listings.ts'
+import type { StoreSpace } from './space.ts'
+import type { FailingKeys } from './stored-outages.ts'
+import type { RetryCount, RetryEnd, RetryPage, SeenRetry } from './waiting-retries.ts'
 
 export type {
   Ageing,
@@ -64,17 +64,17 @@ export type {
   Rate,
   Retention,
   SharedSettings,
-} from '../settings/settings.js'
-export { DEFAULT_SETTINGS, EPHEMERAL_SETTINGS, MAX_PRIORITY } from '../settings/settings.js'
-export type { BookReply, BookRequest, Permit, Wish } from './bookings.js'
-export * from './changes.js'
-export * from './copying.js'
-export * from './features.js'
-export type * from './hints.js'
-export * from './listings.js'
-export type { StoreSpace } from './space.js'
-export type * from './stored-outages.js'
-export type { RetryCount, RetryEnd, RetryPage, SeenRetry } from './waiting-retries.js'
+} from '../settings/settings.ts'
+export { DEFAULT_SETTINGS, EPHEMERAL_SETTINGS, MAX_PRIORITY } from '../settings/settings.ts'
+export type { BookReply, BookRequest, Permit, Wish } from './bookings.ts'
+export * from './changes.ts'
+export * from './copying.ts'
+export * from './features.ts'
+export type * from './hints.ts'
+export * from './listings.ts'
+export type { StoreSpace } from './space.ts'
+export type * from './stored-outages.ts'
+export type { RetryCount, RetryEnd, RetryPage, SeenRetry } from './waiting-retries.ts'
 
 /** The address of a store in the network, without a user or a password. */
 export interface ServerAddress {

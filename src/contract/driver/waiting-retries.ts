@@ -1,7 +1,7 @@
 /**
  * The messages that wait for a retry, as drivers list and change them.
  */
-import type { Page, QueueStats } from './listings.js'
+import type { Page, QueueStats } from './listings.ts'
 
 /** A retry waits in one of these states. A listing has them in this order, so it misses none that becomes due meanwhile. */
 export const RETRY_STATES = ['delayed', 'ready'] as const

@@ -3,9 +3,9 @@
  * one way.
  */
 
-import { UnsupportedError } from '../errors/errors.js'
-import type { Backend, BackendOwner, Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from './driver.js'
-import { MAX_SEARCHED_FOR_RETRIES, RETRY_STATES, type RetryPage, waitsForRetry } from './waiting-retries.js'
+import { UnsupportedError } from '../errors/errors.ts'
+import type { Backend, BackendOwner, Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from './driver.ts'
+import { MAX_SEARCHED_FOR_RETRIES, RETRY_STATES, type RetryPage, waitsForRetry } from './waiting-retries.ts'
 
 type OptionalVerb = Exclude<
   { [Name in keyof QueueDriver]-?: undefined extends QueueDriver[Name] ? Name : never }[keyof QueueDriver],

@@ -1,6 +1,6 @@
-import type { Delivery } from '../api/delivery.js'
-import { keepNames, MillraceError, matchByCode } from './error-base.js'
-import { InvalidOptionError } from './errors.js'
+import type { Delivery } from '../api/delivery.ts'
+import { keepNames, MillraceError, matchByCode } from './error-base.ts'
+import { InvalidOptionError } from './errors.ts'
 
 const MISPLACED = 'BatchError finds no list named failed. The call is new BatchError(error, { failed })'
 

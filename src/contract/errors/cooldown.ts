@@ -1,5 +1,5 @@
-import { codecOutageMsOf } from '../codecs/codec-calls.js'
-import { RetryAfter } from './errors.js'
+import { codecOutageMsOf } from '../codecs/codec-calls.ts'
+import { RetryAfter } from './errors.ts'
 
 /** The length of the cooldown, if the error is a `RetryAfter`, or the outage of a codec. */
 export function cooldownMsOf(error: unknown): number | undefined {

@@ -2,7 +2,7 @@
  * What all errors of Millrace share: a base class, a name that outlasts a minifier, a form for JSON, and an `instanceof` across copies.
  */
 import { isNativeError } from 'node:util/types'
-import { escaped, printable, withoutSecrets } from '../text/safe-text.js'
+import { escaped, printable, withoutSecrets } from '../text/safe-text.ts'
 
 type ClassesByName = Readonly<Record<string, object>>
 

@@ -7,9 +7,9 @@
  * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
  */
 
-import { WORKFLOW } from '../reserved/names.js'
-import { describeName, safeValue } from '../text/safe-text.js'
-import { describeValue, keepNames, MillraceError, matchByCode } from './error-base.js'
+import { WORKFLOW } from '../reserved/names.ts'
+import { describeName, safeValue } from '../text/safe-text.ts'
+import { describeValue, keepNames, MillraceError, matchByCode } from './error-base.ts'
 import {
   DEFAULT_WAIT_MS,
   inPlaceOf,
@@ -17,7 +17,7 @@ import {
   type TemporalInstant,
   waitMsOf,
   withGuessedWait,
-} from './retry-after.js'
+} from './retry-after.ts'
 
 export { describeValue, MillraceError }
 

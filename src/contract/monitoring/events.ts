@@ -1,7 +1,7 @@
 /**
  * The events of a source, for logs and metrics, and the counts that a stop and a run resolve to.
  */
-import type { WarningCode } from './warning-codes.js'
+import type { WarningCode } from './warning-codes.ts'
 
 /** Counts the messages that a consumer held at its stop, by how they ended. */
 export interface Released {

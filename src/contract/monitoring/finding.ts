@@ -1,5 +1,5 @@
 /** The findings of a diagnosis. The API, the CLI, the dashboard and the alert rules share these codes. */
-import type { ExpectedState } from '../driver/changes.js'
+import type { ExpectedState } from '../driver/changes.ts'
 
 export type FindingCode =
   /** Messages are ready, and no limit holds them back, but no worker takes them. Severity: warning, or alarm after a wait of 1 min. */

@@ -2,8 +2,8 @@
  * The report that `onReport` gets. It says how busy each step is, and names the limit of the pipeline. It is plain JSON.
  */
 
-import type { ClaimLimit } from '../driver/listings.js'
-import type { PrefetchObstacle } from './events.js'
+import type { ClaimLimit } from '../driver/listings.ts'
+import type { PrefetchObstacle } from './events.ts'
 
 export interface FlowReport {
   /** How many milliseconds the report covers. The period begins at the previous report. */

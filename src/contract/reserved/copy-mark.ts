@@ -1,8 +1,8 @@
 /**
  * The mark of a store that `millrace copy` has begun to fill. It is an empty, paused queue, so the tools of each release show it.
  */
-import type { Backend } from '../driver/driver.js'
-import { lacksVerb, openDriver } from '../driver/whole-driver.js'
+import type { Backend } from '../driver/driver.ts'
+import { lacksVerb, openDriver } from '../driver/whole-driver.ts'
 
 export const COPY_MARK = '@unfinished-copy'
 

@@ -6,8 +6,8 @@
  */
 import { setImmediate } from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
-import type { Claim } from '../driver/driver.js'
-import { defaultScheduler } from './default-scheduler.js'
+import type { Claim } from '../driver/driver.ts'
+import { defaultScheduler } from './default-scheduler.ts'
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1

@@ -1,8 +1,8 @@
 /**
  * The limits that no option changes. They hold for new values only, so stored ones still open.
  */
-import type { NewMessage } from '../driver/driver.js'
-import { LimitError } from '../errors/errors.js'
+import type { NewMessage } from '../driver/driver.ts'
+import { LimitError } from '../errors/errors.ts'
 
 export const CEILINGS = {
   /** The total size of one message's header names and values. Larger headers cause a `LimitError`. @limit A message */

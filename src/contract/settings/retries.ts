@@ -2,11 +2,11 @@
  * How often a failed message is retried, and how long it waits. Decision 0062 has the reasons.
  */
 
-import type { Claim } from '../driver/changes.js'
-import type { InspectedMessage } from '../driver/listings.js'
-import { keepNames, MillraceError, matchByCode } from '../errors/error-base.js'
-import { isRequest, NEXT_SLOT_HEADER, SLOT_HEADER, wantsReport } from '../reserved/names.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from './settings.js'
+import type { Claim } from '../driver/changes.ts'
+import type { InspectedMessage } from '../driver/listings.ts'
+import { keepNames, MillraceError, matchByCode } from '../errors/error-base.ts'
+import { isRequest, NEXT_SLOT_HEADER, SLOT_HEADER, wantsReport } from '../reserved/names.ts'
+import { DEFAULT_SETTINGS, type SharedSettings } from './settings.ts'
 
 /** The last instant that a store can keep. */
 const NEVER = Number.MAX_SAFE_INTEGER

@@ -2,10 +2,10 @@
  * What the settings of a queue mean, and whether a backend can keep them. The engine and the backends share these checks.
  */
 
-import type { DriverFeatures } from '../driver/features.js'
-import { InvalidOptionError, UnsupportedError } from '../errors/errors.js'
-import { isGroup } from '../reserved/names.js'
-import type { HistoryLimits, Retention, SharedSettings } from './settings.js'
+import type { DriverFeatures } from '../driver/features.ts'
+import { InvalidOptionError, UnsupportedError } from '../errors/errors.ts'
+import { isGroup } from '../reserved/names.ts'
+import type { HistoryLimits, Retention, SharedSettings } from './settings.ts'
 
 /** The settings that decide on the order of delivery, as they are stored or as options give them. */
 interface OrderSettings {

@@ -5,7 +5,7 @@
  * into another. So this goes by words: those of `DecodeError` and `SchemaError`, and the names of all other errors that
  * are not known to be harmless. A new class is thus hidden until it is listed here.
  */
-import * as errors from '../errors/errors.js'
+import * as errors from '../errors/errors.ts'
 
 /** These errors name only queues, ids, keys, settings and limits, or say what the store has answered. */
 const HARMLESS: ReadonlySet<string> = new Set([

@@ -3,7 +3,7 @@
  * and a logger would print the token of the claim.
  */
 import { isNativeError } from 'node:util/types'
-import { errorAsJson } from '../errors/error-base.js'
+import { errorAsJson } from '../errors/error-base.ts'
 
 const INSPECT = Symbol.for('nodejs.util.inspect.custom')
 

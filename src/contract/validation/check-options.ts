@@ -2,10 +2,10 @@
  * Checks options before any I/O. An unknown option, or a value out of range, throws an `InvalidOptionError`.
  */
 
-import { describeValue, InvalidOptionError } from '../errors/errors.js'
-import { checkCeiling } from '../settings/ceilings.js'
-import { safeValue } from '../text/safe-text.js'
-import { hintFor } from './did-you-mean.js'
+import { describeValue, InvalidOptionError } from '../errors/errors.ts'
+import { checkCeiling } from '../settings/ceilings.ts'
+import { safeValue } from '../text/safe-text.ts'
+import { hintFor } from './did-you-mean.ts'
 
 /** Checks one value. Throws an `InvalidOptionError` that names `field` when the value does not fit. `beside` has all options. */
 export type Rule = (value: unknown, field: string, beside?: object) => void

@@ -2,9 +2,9 @@
  * The rules for the options of queues, sources, policies and sinks.
  */
 
-import type { SinkOptions } from '../api/flow.js'
-import type { AfterAbortOption, Backoff, HandlerOptions, RetryOptions } from '../api/handler.js'
-import type { OutlastOutagesOptions } from '../api/outage.js'
+import type { SinkOptions } from '../api/flow.ts'
+import type { AfterAbortOption, Backoff, HandlerOptions, RetryOptions } from '../api/handler.ts'
+import type { OutlastOutagesOptions } from '../api/outage.ts'
 import type {
   EnqueueOptions,
   Entry,
@@ -15,11 +15,11 @@ import type {
   RequestOptions,
   SettingChanges,
   SourceOptions,
-} from '../api/queue.js'
-import { describeValue, InvalidOptionError } from '../errors/errors.js'
-import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, WORKFLOW } from '../reserved/names.js'
-import { type Ephemeral, type KeyLimits, MAX_PRIORITY } from '../settings/settings.js'
-import { checkRetention } from '../settings/settings-checks.js'
+} from '../api/queue.ts'
+import { describeValue, InvalidOptionError } from '../errors/errors.ts'
+import { FOLLOW_UP, REQUEST, SCHEDULES, STEP, WORKFLOW } from '../reserved/names.ts'
+import { type Ephemeral, type KeyLimits, MAX_PRIORITY } from '../settings/settings.ts'
+import { checkRetention } from '../settings/settings-checks.ts'
 import {
   abortSignal,
   boolean,
@@ -37,11 +37,11 @@ import {
   type Rule,
   type Rules,
   record,
-} from './check-options.js'
-import { notAsync } from './operator-arguments.js'
-import { runAt } from './run-at.js'
+} from './check-options.ts'
+import { notAsync } from './operator-arguments.ts'
+import { runAt } from './run-at.ts'
 
-export { name } from './check-options.js'
+export { name } from './check-options.ts'
 
 type Options = Required<QueueOptions<unknown>>
 

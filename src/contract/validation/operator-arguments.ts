@@ -3,9 +3,9 @@
  */
 
 import { isAsyncFunction, isPromise } from 'node:util/types'
-import { InvalidOptionError, PipelineError } from '../errors/errors.js'
-import { isolate } from '../runtime/background.js'
-import { callable, type Rule, record } from './check-options.js'
+import { InvalidOptionError, PipelineError } from '../errors/errors.ts'
+import { isolate } from '../runtime/background.ts'
+import { callable, type Rule, record } from './check-options.ts'
 
 const AT_ONCE = 'must answer at once, and not with a promise. Look the value up in a mapPayload before this operator'
 

@@ -3,7 +3,7 @@
  *
  * A method may also be a callback. So only a plain object counts as options, and never what its caller adds: see `optionsIn`.
  */
-import { checkOptions } from './check-options.js'
+import { checkOptions } from './check-options.ts'
 
 /** The options that a caller may expect of any method. */
 const USUAL_NAMES: ReadonlySet<string> = new Set(

@@ -2,10 +2,10 @@
  * The option `runAt`. Stores know only delays, so a call turns the instant into one.
  */
 import { isDate } from 'node:util/types'
-import type { EnqueueOptions } from '../api/entry.js'
-import { InvalidOptionError } from '../errors/errors.js'
-import { type Clock, REAL_CLOCK } from '../runtime/clock.js'
-import type { Rule } from './check-options.js'
+import type { EnqueueOptions } from '../api/entry.ts'
+import { InvalidOptionError } from '../errors/errors.ts'
+import { type Clock, REAL_CLOCK } from '../runtime/clock.ts'
+import type { Rule } from './check-options.ts'
 
 type Timed = Pick<EnqueueOptions, 'delayMs' | 'runAt'>
 

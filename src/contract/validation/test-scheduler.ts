@@ -1,7 +1,7 @@
 /** Refuses RxJS's `TestScheduler`, in which no promise settles, so that no flow can emit. */
 import { asyncScheduler } from 'rxjs'
-import { PipelineError } from '../errors/errors.js'
-import { defaultScheduler } from '../runtime/default-scheduler.js'
+import { PipelineError } from '../errors/errors.ts'
+import { defaultScheduler } from '../runtime/default-scheduler.ts'
 
 /** Detects the `TestScheduler` by its clock, which starts at 0 instead of today's date. */
 export function refuseTestScheduler(): void {

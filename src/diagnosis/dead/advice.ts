@@ -1,11 +1,11 @@
 /**
  * The words for a routed letter, in its home and in its holder.
  */
-import type { StoredMessage } from '../../contract/driver/driver.js'
-import type { Advice } from '../../contract/monitoring/finding.js'
-import { isTransformed, type Origin } from '../../contract/reserved/origin.js'
-import { shellWord } from '../../contract/text/safe-text.js'
-import { ago } from '../words.js'
+import type { StoredMessage } from '../../contract/driver/driver.ts'
+import type { Advice } from '../../contract/monitoring/finding.ts'
+import { isTransformed, type Origin } from '../../contract/reserved/origin.ts'
+import { shellWord } from '../../contract/text/safe-text.ts'
+import { ago } from '../words.ts'
 
 const SEND_BACK = 'Repair the cause, then send it back.'
 const TRANSFORMED =

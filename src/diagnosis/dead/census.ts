@@ -5,12 +5,12 @@
  * messages by a header. So a pass reads the whole holder, and goes on beside the polls if that takes long.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
-import type { Backend, QueueStats } from '../../contract/driver/driver.js'
-import type { WholeDriver } from '../../contract/driver/whole-driver.js'
-import { type Clock, clockOf } from '../../contract/runtime/clock.js'
-import { onDriver } from '../store/reader.js'
-import { LETTER_STATES, type LetterState } from './routed.js'
-import { type HeldLetters, LetterTally, lengthOf } from './seen.js'
+import type { Backend, QueueStats } from '../../contract/driver/driver.ts'
+import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
+import { type Clock, clockOf } from '../../contract/runtime/clock.ts'
+import { onDriver } from '../store/reader.ts'
+import { LETTER_STATES, type LetterState } from './routed.ts'
+import { type HeldLetters, LetterTally, lengthOf } from './seen.ts'
 
 /** The pause after a pass is so many times as long as the pass. */
 const REST_FACTOR = 4

@@ -1,14 +1,14 @@
 /**
  * Reads the routed letters that concern one queue, for the command. That reads each holder of the store in full.
  */
-import type { Backend } from '../../contract/driver/driver.js'
-import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.js'
-import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.js'
-import type { Queue } from '../../queue.js'
-import { openQueue } from '../open.js'
-import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbidden } from './routed.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.ts'
+import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.ts'
+import type { Queue } from '../../queue.ts'
+import { openQueue } from '../open.ts'
+import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbidden } from './routed.ts'
 
-export { asDeadLetter } from '../../queue/routed-letters.js'
+export { asDeadLetter } from '../../queue/routed-letters.ts'
 
 /** `codec` is the name of the holder's codec. */
 export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }

@@ -1,8 +1,8 @@
 /**
  * Counts the routed letters of one holder by their home, and then by their errors. Rows have groups of their own.
  */
-import type { Origin } from '../../contract/reserved/origin.js'
-import { ErrorGroups, type Grouping } from '../error-groups.js'
+import type { Origin } from '../../contract/reserved/origin.ts'
+import { ErrorGroups, type Grouping } from '../error-groups.ts'
 
 export interface LettersOfHome<Sample> {
   readonly home: string

@@ -4,13 +4,13 @@
  * The CLI, the dashboard and its metrics read all queues of a store, so they know the holders. `diagnose()` reads only its own queue, and
  * leaves this finding out.
  */
-import type { QueueStats } from '../../contract/driver/driver.js'
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import { bySeverity } from '../findings.js'
-import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.js'
-import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.js'
-import type { Census } from './census.js'
+import type { QueueStats } from '../../contract/driver/driver.ts'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import { bySeverity } from '../findings.ts'
+import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.ts'
+import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.ts'
+import type { Census } from './census.ts'
 
 /** The holders of one store. */
 export class Holders {

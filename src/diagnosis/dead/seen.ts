@@ -1,10 +1,10 @@
 /**
  * Sums up the routed letters among the messages that a diagnosis has read.
  */
-import type { Paged, QueueStats, StoredMessage } from '../../contract/driver/driver.js'
-import { type Origin, originOf } from '../../contract/reserved/origin.js'
-import { type Failed, type Failures, summarize } from '../failures.js'
-import { LETTER_STATES } from './routed.js'
+import type { Paged, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
+import { type Origin, originOf } from '../../contract/reserved/origin.ts'
+import { type Failed, type Failures, summarize } from '../failures.ts'
+import { LETTER_STATES } from './routed.ts'
 
 type Seen = Pick<StoredMessage, 'headers' | 'key' | 'enqueuedAt' | 'log'>
 

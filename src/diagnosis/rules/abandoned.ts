@@ -1,10 +1,10 @@
 /**
  * Decides whether the workers of a queue have gone.
  */
-import type { QueueStats } from '../../contract/driver/driver.js'
-import type { Sample } from '../evidence.js'
-import { type Trend, trafficBetween } from '../trend.js'
-import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.js'
+import type { QueueStats } from '../../contract/driver/driver.ts'
+import type { Sample } from '../evidence.ts'
+import { type Trend, trafficBetween } from '../trend.ts'
+import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.ts'
 
 export const START_WORKER = 'Start a worker for this queue, or check that yours uses this store and this name.'
 

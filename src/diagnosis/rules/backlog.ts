@@ -1,17 +1,17 @@
 /**
  * Messages wait: `no-consumer`, `falling-behind` and `catching-up`, or else a note of a standstill.
  */
-import type { Finding } from '../../contract/monitoring/finding.js'
-import type { Sample } from '../evidence.js'
-import { type Trend, trafficBetween } from '../trend.js'
-import { amount, count, countIs, duration, MINUTE_MS } from '../words.js'
-import { isAbandoned, START_WORKER } from './abandoned.js'
-import { findBlocker, isolationAdvice } from './blocker.js'
-import { type Facts, FEW, LONG_WAIT_MS, MANY, WAIT_MS, waiting } from './facts.js'
-import { describeLetters, keptLetters } from './failing.js'
-import { forecastOf } from './forecast.js'
-import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.js'
-import { isStalledByOutage } from './outage.js'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import type { Sample } from '../evidence.ts'
+import { type Trend, trafficBetween } from '../trend.ts'
+import { amount, count, countIs, duration, MINUTE_MS } from '../words.ts'
+import { isAbandoned, START_WORKER } from './abandoned.ts'
+import { findBlocker, isolationAdvice } from './blocker.ts'
+import { type Facts, FEW, LONG_WAIT_MS, MANY, WAIT_MS, waiting } from './facts.ts'
+import { describeLetters, keptLetters } from './failing.ts'
+import { forecastOf } from './forecast.ts'
+import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.ts'
+import { isStalledByOutage } from './outage.ts'
 
 /** Random arrivals vary by the root of their number. A lull within this many deviations does not mean that a backlog shrinks. */
 const DEVIATIONS = 3

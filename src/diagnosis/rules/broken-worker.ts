@@ -1,11 +1,11 @@
 /**
  * All calls of some workers fail, while other workers succeed: `failing`.
  */
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { describeCause } from '../outage.js'
-import { age } from '../words.js'
-import { type Facts, listOf } from './facts.js'
-import { describeDead, findMassFailure, isOfFewWorkers } from './mass-failure.js'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { describeCause } from '../outage.ts'
+import { age } from '../words.ts'
+import { type Facts, listOf } from './facts.ts'
+import { describeDead, findMassFailure, isOfFewWorkers } from './mass-failure.ts'
 
 export function brokenWorker(facts: Facts): Finding | undefined {
   const { queue, now, stats, pipelines } = facts

@@ -1,9 +1,9 @@
 /**
  * Marks the findings that describe one trouble. The finding with the remedy leads, and the others name it in `partOf`.
  */
-import type { Finding, FindingCode } from '../../contract/monitoring/finding.js'
-import { findBlocker } from './blocker.js'
-import { type Facts, laneWaits } from './facts.js'
+import type { Finding, FindingCode } from '../../contract/monitoring/finding.ts'
+import { findBlocker } from './blocker.ts'
+import { type Facts, laneWaits } from './facts.ts'
 
 const OF_BACKLOG: readonly FindingCode[] = ['no-consumer', 'falling-behind', 'catching-up']
 

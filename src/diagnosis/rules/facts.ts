@@ -2,15 +2,15 @@
  * The input of each rule, and the measures that rules share.
  */
 
-import type { QueueStats } from '../../contract/driver/driver.js'
-import type { DriverFeatures } from '../../contract/driver/features.js'
-import type { KeyBacklog } from '../../contract/driver/listings.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import type { WorkerSetting } from '../../engine/reports/worker-state.js'
-import type { Details, SeenClaim } from '../evidence.js'
-import { describeParts } from '../parts.js'
-import type { Trend } from '../trend.js'
-import { amount, duration } from '../words.js'
+import type { QueueStats } from '../../contract/driver/driver.ts'
+import type { DriverFeatures } from '../../contract/driver/features.ts'
+import type { KeyBacklog } from '../../contract/driver/listings.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import type { WorkerSetting } from '../../engine/reports/worker-state.ts'
+import type { Details, SeenClaim } from '../evidence.ts'
+import { describeParts } from '../parts.ts'
+import type { Trend } from '../trend.ts'
+import { amount, duration } from '../words.ts'
 
 /** A consumer with a free lane takes a message sooner than this. */
 export const WAIT_MS = 1_000

@@ -1,12 +1,12 @@
 /**
  * Says when a shrinking backlog will be gone. The rate of the whole queue cannot tell that for a key that has a pace of its own.
  */
-import type { KeyBacklog } from '../../contract/driver/listings.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import type { Trend } from '../trend.js'
-import { amount, duration } from '../words.js'
-import { type Facts, mainKeyOf } from './facts.js'
-import { quietClaims } from './quiet-claims.js'
+import type { KeyBacklog } from '../../contract/driver/listings.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import type { Trend } from '../trend.ts'
+import { amount, duration } from '../words.ts'
+import { type Facts, mainKeyOf } from './facts.ts'
+import { quietClaims } from './quiet-claims.ts'
 
 /** Ends a sentence about the backlog. */
 export function forecastOf(facts: Facts, trend: Trend): string {

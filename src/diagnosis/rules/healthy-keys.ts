@@ -2,10 +2,10 @@
  * Shows a queue as its healthy keys see it. The backlog of a key that fails or cools down is old, and grows however many workers there
  * are. It would fake an overload, or hide a real one. So here that backlog counts as delayed.
  */
-import type { Sample } from '../evidence.js'
-import { trendOf } from '../trend.js'
-import { hasNoWorker } from './abandoned.js'
-import type { Facts } from './facts.js'
+import type { Sample } from '../evidence.ts'
+import { trendOf } from '../trend.ts'
+import { hasNoWorker } from './abandoned.ts'
+import type { Facts } from './facts.ts'
 
 /** A key opens for each probe, so a backlog counts only if this many samples in a row show it. */
 const STEADY_SAMPLES = 5

@@ -1,10 +1,10 @@
 /**
  * One worker holds the backlog, while the others find no message: `limited`.
  */
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { largestHoard, MIN_HOARD } from '../../engine/observe/hoard.js'
-import { amount } from '../words.js'
-import type { Facts } from './facts.js'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { largestHoard, MIN_HOARD } from '../../engine/observe/hoard.ts'
+import { amount } from '../words.ts'
+import type { Facts } from './facts.ts'
 
 /** A worker hoards if it holds this many times its even share of the claims. */
 const UNEVEN = 1.5

@@ -2,11 +2,11 @@
  * Decides whether nearly all calls fail and use up attempts, as after an expired key or a bad deploy. No rule can tell that from many bad
  * messages, so an operator must decide.
  */
-import type { QueueStats } from '../../contract/driver/driver.js'
-import { type Counts, healthOf } from '../../engine/reports/health.js'
-import type { Failures } from '../failures.js'
-import { countIs, MINUTE_MS } from '../words.js'
-import { type Facts, FEW, MOST, successesOf } from './facts.js'
+import type { QueueStats } from '../../contract/driver/driver.ts'
+import { type Counts, healthOf } from '../../engine/reports/health.ts'
+import type { Failures } from '../failures.ts'
+import { countIs, MINUTE_MS } from '../words.ts'
+import { type Facts, FEW, MOST, successesOf } from './facts.ts'
 
 /** Returns the failures that name the cause. */
 export function findMassFailure(facts: Facts): Failures | undefined {

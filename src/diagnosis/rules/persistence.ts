@@ -1,9 +1,9 @@
 /**
  * The store's server may lose data: in a crash (`not-durable`), or when it is full (`may-evict`).
  */
-import type { ServerAddress } from '../../contract/driver/driver.js'
-import type { StoreSpace } from '../../contract/driver/space.js'
-import type { Finding } from '../../contract/monitoring/finding.js'
+import type { ServerAddress } from '../../contract/driver/driver.ts'
+import type { StoreSpace } from '../../contract/driver/space.ts'
+import type { Finding } from '../../contract/monitoring/finding.ts'
 
 /** A loopback address, or the path of a socket. */
 const LOCAL = /^(?:(?:.+\.)?localhost$|127\.\d|::1$|\/)/i

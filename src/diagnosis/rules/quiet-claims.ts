@@ -1,9 +1,9 @@
 /**
  * Finds the claims that take far too long, and show no progress.
  */
-import type { SeenClaim } from '../evidence.js'
-import { MINUTE_MS } from '../words.js'
-import { type Facts, FEW } from './facts.js'
+import type { SeenClaim } from '../evidence.ts'
+import { MINUTE_MS } from '../words.ts'
+import { type Facts, FEW } from './facts.ts'
 
 /** A claim is quiet when it is so many times as old as the others, and older than `MIN_MS`. */
 export const HANG_FACTOR = 10

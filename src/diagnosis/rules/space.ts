@@ -2,12 +2,12 @@
  * The whole store is near its limit: `nearly-full`.
  */
 
-import type { StoreSpace } from '../../contract/driver/space.js'
-import type { Finding, Severity } from '../../contract/monitoring/finding.js'
-import { holdsRecords, WORKFLOW } from '../../contract/reserved/names.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import type { Part } from '../store/contents.js'
-import { size } from '../words.js'
+import type { StoreSpace } from '../../contract/driver/space.ts'
+import type { Finding, Severity } from '../../contract/monitoring/finding.ts'
+import { holdsRecords, WORKFLOW } from '../../contract/reserved/names.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import type { Part } from '../store/contents.ts'
+import { size } from '../words.ts'
 
 const WARNING_SHARE = 0.2
 const ALARM_SHARE = 0.05

@@ -1,13 +1,13 @@
 /**
  * A handler takes far too long, and shows no progress: `stuck`.
  */
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import { age, countIs, MINUTE_MS } from '../words.js'
-import { holdsUpBacklog, isolationAdvice } from './blocker.js'
-import { type Facts, isInUse, partsOf } from './facts.js'
-import { hungClaims } from './outage.js'
-import { limitByOthers } from './quiet-claims.js'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import { age, countIs, MINUTE_MS } from '../words.ts'
+import { holdsUpBacklog, isolationAdvice } from './blocker.ts'
+import { type Facts, isInUse, partsOf } from './facts.ts'
+import { hungClaims } from './outage.ts'
+import { limitByOthers } from './quiet-claims.ts'
 
 export function stuck(facts: Facts): Finding | undefined {
   const { queue, now, stats } = facts

@@ -2,16 +2,16 @@
  * Calls meet an outage: all calls, or those of some keys. Each gives a finding with the code `failing`.
  */
 
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import { looksLikeBug } from '../../engine/recovery/symptoms/stored-errors.js'
-import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.js'
-import { trafficBetween } from '../trend.js'
-import { age, count, MINUTE_MS } from '../words.js'
-import { brokenWorker } from './broken-worker.js'
-import { type Facts, listOf, nameOf } from './facts.js'
-import { findMassFailure } from './mass-failure.js'
-import { findOutage, isStalledByOutage, presentWaits } from './outage.js'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import { looksLikeBug } from '../../engine/recovery/symptoms/stored-errors.ts'
+import { cureOf, describeCause, describeOutage, describePlace, leadingWait, outageRemedy } from '../outage.ts'
+import { trafficBetween } from '../trend.ts'
+import { age, count, MINUTE_MS } from '../words.ts'
+import { brokenWorker } from './broken-worker.ts'
+import { type Facts, listOf, nameOf } from './facts.ts'
+import { findMassFailure } from './mass-failure.ts'
+import { findOutage, isStalledByOutage, presentWaits } from './outage.ts'
 
 /** An outage that stalls a queue for this long is an alarm, as a backlog that old is. */
 const LONG_OUTAGE_MS = 5 * MINUTE_MS

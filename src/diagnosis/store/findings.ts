@@ -2,14 +2,14 @@
  * The findings of a whole store. A store with room costs two reads.
  */
 
-import type { Backend } from '../../contract/driver/driver.js'
-import type { Finding } from '../../contract/monitoring/finding.js'
-import { hasUnfinishedCopy } from '../../contract/reserved/copy-mark.js'
-import { clockOf } from '../../contract/runtime/clock.js'
-import { storeMayEvict, storeNotDurable } from '../rules/persistence.js'
-import { severityOf, storeNearlyFull } from '../rules/space.js'
-import { unreadable } from '../unchecked.js'
-import { type Part, partsOf } from './contents.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import type { Finding } from '../../contract/monitoring/finding.ts'
+import { hasUnfinishedCopy } from '../../contract/reserved/copy-mark.ts'
+import { clockOf } from '../../contract/runtime/clock.ts'
+import { storeMayEvict, storeNotDurable } from '../rules/persistence.ts'
+import { severityOf, storeNearlyFull } from '../rules/space.ts'
+import { unreadable } from '../unchecked.ts'
+import { type Part, partsOf } from './contents.ts'
 
 /** An estimate reads all queues. So the diagnoses of all queues share it, for so long after its end. */
 const ESTIMATE_MS = 10_000

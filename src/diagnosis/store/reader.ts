@@ -5,11 +5,11 @@
  * Listing the names is costly: Redis walks all its keys, and etcd takes a request for each queue. So a list serves several polls.
  */
 
-import type { Backend, QueueStats } from '../../contract/driver/driver.js'
-import { openDriver, type WholeDriver } from '../../contract/driver/whole-driver.js'
-import { holdsRecords } from '../../contract/reserved/names.js'
-import { type Clock, clockOf, waitAtMost } from '../../contract/runtime/clock.js'
-import { semaphore, type WithPermit } from './semaphore.js'
+import type { Backend, QueueStats } from '../../contract/driver/driver.ts'
+import { openDriver, type WholeDriver } from '../../contract/driver/whole-driver.ts'
+import { holdsRecords } from '../../contract/reserved/names.ts'
+import { type Clock, clockOf, waitAtMost } from '../../contract/runtime/clock.ts'
+import { semaphore, type WithPermit } from './semaphore.ts'
 
 /** A list that has taken longer serves for `AGE_FACTOR` times as long, up to `MAX_AGE_MS`. */
 const SLOW_LIST_MS = 250

@@ -1,7 +1,7 @@
 /**
  * Tells whether the failures of a step come from bad input. The victim of an overload succeeds in a retry, and a bad message never does.
  */
-import { Outliers } from './outliers.js'
+import { Outliers } from './outliers.ts'
 
 /** Two messages have this many retries by default. With fewer, one burst of refusals could look like bad input. */
 const HOPELESS_RETRIES = 8

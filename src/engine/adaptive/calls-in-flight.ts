@@ -4,7 +4,7 @@
  *
  * If no call succeeds meanwhile, the whole service may hang. The step then adds one call at a time, and waits twice as long for each.
  */
-import type { Call } from './tuner.js'
+import type { Call } from './tuner.ts'
 
 /** A call is overdue after this many long calls. A smaller number would add lanes to a service that has only slowed down. */
 const PATIENCE = 8

@@ -3,7 +3,7 @@
  *
  * An overload of a shared service hits all groups alike. So the calls of an outlier say nothing about the right number of lanes.
  */
-import { Sample } from './sample.js'
+import { Sample } from './sample.ts'
 
 /** An outlier fails this many times as often as the others, or takes this many times as long. A smaller factor would occur by chance. */
 const FACTOR = 3

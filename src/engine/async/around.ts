@@ -1,7 +1,7 @@
 /**
  * Calls one function of a middleware, and finds out how it has used `next`.
  */
-import { MiddlewareError } from '../../contract/errors/errors.js'
+import { MiddlewareError } from '../../contract/errors/errors.ts'
 
 export interface Passage<R> {
   /** The value with which the function has fulfilled. */

@@ -5,8 +5,8 @@
  * removing one gets slow.
  */
 
-import { CancelledError } from '../../contract/errors/errors.js'
-import { keepProcessAlive } from '../../contract/runtime/clock.js'
+import { CancelledError } from '../../contract/errors/errors.ts'
+import { keepProcessAlive } from '../../contract/runtime/clock.ts'
 
 /** The functions that wait for a signal, and how to stop listening to it. */
 interface SharedListener {

@@ -1,12 +1,12 @@
 import { isAbortError } from 'abort-controller-x'
-import { PipelineError, UnsettledError } from '../../contract/errors/errors.js'
-import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.js'
-import { YoungSet } from '../async/young-set.js'
-import { noteHoldUp } from '../claim/attempts.js'
-import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../delivery/delivery.js'
-import { releaseNewestFirst } from '../source/inbox.js'
-import type { Scope } from '../source/scope.js'
-import type { Caller } from './callers.js'
+import { PipelineError, UnsettledError } from '../../contract/errors/errors.ts'
+import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.ts'
+import { YoungSet } from '../async/young-set.ts'
+import { noteHoldUp } from '../claim/attempts.ts'
+import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../delivery/delivery.ts'
+import { releaseNewestFirst } from '../source/inbox.ts'
+import type { Scope } from '../source/scope.ts'
+import type { Caller } from './callers.ts'
 
 /**
  * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled

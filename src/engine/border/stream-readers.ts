@@ -6,11 +6,11 @@
  */
 import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
-import { UnsettledError } from '../../contract/errors/errors.js'
-import { waitAtMost } from '../../contract/runtime/clock.js'
-import { cancelled, onAbort } from '../async/signals.js'
-import { hasReturnedOften } from '../claim/repeats.js'
-import { type AnyDelivery, type Deliveries, deliveriesOf } from '../delivery/delivery.js'
+import { UnsettledError } from '../../contract/errors/errors.ts'
+import { waitAtMost } from '../../contract/runtime/clock.ts'
+import { cancelled, onAbort } from '../async/signals.ts'
+import { hasReturnedOften } from '../claim/repeats.ts'
+import { type AnyDelivery, type Deliveries, deliveriesOf } from '../delivery/delivery.ts'
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void

@@ -2,9 +2,9 @@
  * Node reads a stream one value at a time, so each message would take a round trip of its own. This reader requests values for
  * the free lanes of a helper such as `forEach` at once, and hands them to Node one by one.
  */
-import { type Reader, type Result, stopAndRelease } from '../async/reader.js'
-import { deliveriesOf } from '../delivery/delivery.js'
-import { MAX_UNSETTLED } from '../source/loop-credit.js'
+import { type Reader, type Result, stopAndRelease } from '../async/reader.ts'
+import { deliveriesOf } from '../delivery/delivery.ts'
+import { MAX_UNSETTLED } from '../source/loop-credit.ts'
 
 export class StreamRequests<T> implements Reader<T> {
   readonly #requests: Promise<Result<T>>[] = []

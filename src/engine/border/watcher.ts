@@ -2,13 +2,13 @@
  * The flow of a watcher, which follows a message or a run and claims nothing. One `AbortController` ends all that a watcher waits for.
  */
 
-import type { Flow } from '../../contract/api/flow.js'
-import { CancelledError, ClosedError } from '../../contract/errors/errors.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import { asOrdinaryEnd } from '../async/ordinary-ends.js'
-import { DONE } from '../async/reader.js'
-import { cancelled, onAbort } from '../async/signals.js'
-import { DerivedFlow } from './flow.js'
+import type { Flow } from '../../contract/api/flow.ts'
+import { CancelledError, ClosedError } from '../../contract/errors/errors.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { asOrdinaryEnd } from '../async/ordinary-ends.ts'
+import { DONE } from '../async/reader.ts'
+import { cancelled, onAbort } from '../async/signals.ts'
+import { DerivedFlow } from './flow.ts'
 
 /** Yields the values for one watcher. `ending` aborts when the flow ends. If `follow` aborts it, the flow fails with that reason. */
 type Follow<T> = (ending: AbortController) => AsyncIterable<T>

@@ -5,11 +5,11 @@
  *     open ──▶ committed, rolled-back, or stale: the claim has ended in another way
  */
 
-import type { Settlement } from '../../contract/api/delivery.js'
-import type { PendingAck, SqlTransaction } from '../../contract/driver/driver.js'
-import { SETTLE_BOUND_MS } from '../store/settlements.js'
-import type { StoreClaim } from './store-claim.js'
-import { type AckState, TransactionWatch } from './transaction-watch.js'
+import type { Settlement } from '../../contract/api/delivery.ts'
+import type { PendingAck, SqlTransaction } from '../../contract/driver/driver.ts'
+import { SETTLE_BOUND_MS } from '../store/settlements.ts'
+import type { StoreClaim } from './store-claim.ts'
+import { type AckState, TransactionWatch } from './transaction-watch.ts'
 
 export class AckWatch {
   readonly #ended = Promise.withResolvers<void>()

@@ -2,11 +2,11 @@
  * Acks a message with a result.
  */
 
-import type { Settlement } from '../../contract/api/delivery.js'
-import { codecOutageMsOf } from '../../contract/codecs/codec-calls.js'
-import { PayloadError } from '../../contract/errors/errors.js'
-import { isRequest, wantsReport } from '../../contract/reserved/names.js'
-import { waitAtMost } from '../../contract/runtime/clock.js'
+import type { Settlement } from '../../contract/api/delivery.ts'
+import { codecOutageMsOf } from '../../contract/codecs/codec-calls.ts'
+import { PayloadError } from '../../contract/errors/errors.ts'
+import { isRequest, wantsReport } from '../../contract/reserved/names.ts'
+import { waitAtMost } from '../../contract/runtime/clock.ts'
 import {
   encodeExactly,
   encodeResult,
@@ -14,12 +14,12 @@ import {
   encodeResultError,
   markForHistory,
   wrapEncoded,
-} from '../store/stored-result.js'
-import type { Command } from './commands.js'
-import { endedWithClaim } from './end-signal.js'
-import type { HeldClaim } from './held-claim.js'
-import { PartClaim } from './part-claim.js'
-import { keyOf } from './place.js'
+} from '../store/stored-result.ts'
+import type { Command } from './commands.ts'
+import { endedWithClaim } from './end-signal.ts'
+import type { HeldClaim } from './held-claim.ts'
+import { PartClaim } from './part-claim.ts'
+import { keyOf } from './place.ts'
 
 type Mark = (stored: Uint8Array) => Uint8Array
 

@@ -1,9 +1,9 @@
 /** A count of acked messages in an RxJS operator. Its owner, `settled-work.ts`, waits for them, and warns if a cancel drops some. */
 
 import type { Subscription } from 'rxjs'
-import type { AckedCounts } from '../border/rxjs/acked-counts.js'
-import type { HeldClaim } from './held-claim.js'
-import type { SettledWork } from './settled-work.js'
+import type { AckedCounts } from '../border/rxjs/acked-counts.ts'
+import type { HeldClaim } from './held-claim.ts'
+import type { SettledWork } from './settled-work.ts'
 
 /** The acked messages of one consumer that one operator has got, and has not passed on. */
 export class AckedBuffer {

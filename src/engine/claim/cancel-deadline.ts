@@ -1,5 +1,5 @@
 /** The instant at which the drain and the grace of a stop are over. */
-import type { Clock } from '../../contract/runtime/clock.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
 
 export interface Bounds {
   readonly drainMs: number

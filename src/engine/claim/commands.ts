@@ -1,12 +1,12 @@
 /**
  * The settlements that a claim sends to the store.
  */
-import type { Settlement } from '../../contract/api/delivery.js'
-import type { Claim, SettleCommand, SettleState } from '../../contract/driver/driver.js'
-import type { SettledAs } from '../../contract/monitoring/events.js'
-import { wantsReport } from '../../contract/reserved/names.js'
-import type { Lease } from './lease.js'
-import { type Tried, type WithReport, withReport } from './report.js'
+import type { Settlement } from '../../contract/api/delivery.ts'
+import type { Claim, SettleCommand, SettleState } from '../../contract/driver/driver.ts'
+import type { SettledAs } from '../../contract/monitoring/events.ts'
+import { wantsReport } from '../../contract/reserved/names.ts'
+import type { Lease } from './lease.ts'
+import { type Tried, type WithReport, withReport } from './report.ts'
 
 /** A settlement without the id and token of the claim. */
 export type Command<C = SettleCommand> = C extends SettleCommand ? Omit<C, 'id' | 'token'> & WithReport & Marks : never

@@ -4,9 +4,9 @@
  * The cursor is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
  */
 
-import type { Claim, NewCursor } from '../../contract/driver/driver.js'
-import type { FinishedParts } from '../splits/finished-parts.js'
-import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.js'
+import type { Claim, NewCursor } from '../../contract/driver/driver.ts'
+import type { FinishedParts } from '../splits/finished-parts.ts'
+import { advancedIn, joinCursor, type StoredSplit, splitsIn } from '../store/stored-cursor.ts'
 
 export class Cursor {
   readonly #advancedAtClaim: Uint8Array | undefined

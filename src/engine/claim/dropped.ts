@@ -1,7 +1,7 @@
 /** Warns of acked messages that no handler will get. One cancel may reach several operators and consumers, and warns once. */
-import type { Problem } from '../observe/causes/index.js'
-import type { Reporter } from '../observe/reporter.js'
-import { eventOf, type Warnings } from '../observe/warnings.js'
+import type { Problem } from '../observe/causes/index.ts'
+import type { Reporter } from '../observe/reporter.ts'
+import { eventOf, type Warnings } from '../observe/warnings.ts'
 
 /** The sum for each queue in this turn of the event loop. */
 const sums = new WeakMap<Warnings, { count: number; readonly warned: Promise<void> }>()

@@ -4,8 +4,8 @@
  * The signal of the delivery cannot serve: it aborts when the grace begins, and a handler may still settle then.
  */
 
-import { CancelledError } from '../../contract/errors/errors.js'
-import type { HeldClaim } from './held-claim.js'
+import { CancelledError } from '../../contract/errors/errors.ts'
+import type { HeldClaim } from './held-claim.ts'
 
 const CLAIM_IS_OVER = Symbol('the claim is over')
 

@@ -4,7 +4,7 @@
  * A promise keeps its callbacks until it settles, and a closure keeps all variables that the closures beside it use. So a plain callback
  * for the end of a claim would keep the payload of each earlier step in memory until the ack.
  */
-import type { HeldClaim } from './held-claim.js'
+import type { HeldClaim } from './held-claim.ts'
 export class Listener<A = void> {
   #callback: ((value: A) => unknown) | undefined
 

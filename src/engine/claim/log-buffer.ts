@@ -2,8 +2,8 @@
  * The lines that a handler has logged, until the store has confirmed them. Each renewal and the settlement take all of them along.
  */
 
-import type { LogLine, NewLines } from '../../contract/driver/driver.js'
-import { LOG_LINES_KEPT } from '../../contract/settings/ceilings.js'
+import type { LogLine, NewLines } from '../../contract/driver/driver.ts'
+import { LOG_LINES_KEPT } from '../../contract/settings/ceilings.ts'
 
 /** The number of characters in one log line. A longer line is truncated. @limit A message */
 const MAX_LINE_LENGTH = 1_000

@@ -1,10 +1,10 @@
 /**
  * Says where in a pipeline a message has failed: under which key, in which stage, and at which part.
  */
-import type { Failure } from '../../contract/monitoring/events.js'
-import { describePlace } from '../observe/causes/describe.js'
-import type { HeldClaim } from './held-claim.js'
-import { PartClaim } from './part-claim.js'
+import type { Failure } from '../../contract/monitoring/events.ts'
+import { describePlace } from '../observe/causes/describe.ts'
+import type { HeldClaim } from './held-claim.ts'
+import { PartClaim } from './part-claim.ts'
 
 export function placeOf(held: HeldClaim): Pick<Failure, 'key' | 'stage' | 'part'> {
   const failed = failedPartOf(held)

@@ -2,10 +2,10 @@
  * The worker ends a request at its timeout, because a requester that was killed cannot cancel the request.
  */
 
-import type { Claim } from '../../contract/driver/driver.js'
-import { MessageCancelledError } from '../../contract/errors/errors.js'
-import { isRequest, timeoutOf } from '../../contract/reserved/names.js'
-import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.js'
+import type { Claim } from '../../contract/driver/driver.ts'
+import { MessageCancelledError } from '../../contract/errors/errors.ts'
+import { isRequest, timeoutOf } from '../../contract/reserved/names.ts'
+import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'
 
 /** Stores and timers round. A request that is released before the store sees its timeout would start again. */
 const ROUNDING_MS = 3

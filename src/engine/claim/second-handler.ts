@@ -3,9 +3,9 @@
  *
  * A refusal ends the flow at the next call of any of its handlers, and releases the messages of that call.
  */
-import { PipelineError } from '../../contract/errors/errors.js'
-import type { Reporter } from '../observe/reporter.js'
-import type { HeldClaim } from './held-claim.js'
+import { PipelineError } from '../../contract/errors/errors.ts'
+import type { Reporter } from '../observe/reporter.ts'
+import type { HeldClaim } from './held-claim.ts'
 
 const REASONS = {
   'in-a-row':

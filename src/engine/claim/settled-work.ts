@@ -12,12 +12,12 @@
  */
 
 import { Subscription } from 'rxjs'
-import { Alarm, type Clock } from '../../contract/runtime/clock.js'
-import type { Reporter } from '../observe/reporter.js'
-import type { AckedBuffer } from './acked-buffer.js'
-import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.js'
-import { warnOfDropped } from './dropped.js'
-import type { HeldClaim } from './held-claim.js'
+import { Alarm, type Clock } from '../../contract/runtime/clock.ts'
+import type { Reporter } from '../observe/reporter.ts'
+import type { AckedBuffer } from './acked-buffer.ts'
+import { type Bounds, CancelDeadline, type StopBounds } from './cancel-deadline.ts'
+import { warnOfDropped } from './dropped.ts'
+import type { HeldClaim } from './held-claim.ts'
 
 export class SettledWork {
   /** The subscription of the steps that read the consumer directly. */

@@ -4,7 +4,7 @@
  * Say an import with a `ttlMs` of a minute gets a 503 after 75 s. It may then still wait for that whole minute. The store cannot tell work
  * from a wait in a lane, so the worker measures the work, and sends `workMs` when the message goes back.
  */
-import type { Clock } from '../../contract/runtime/clock.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
 
 export class TimeToLive {
   /** The claims whose calls run now: that of the message, or those of its parts. */

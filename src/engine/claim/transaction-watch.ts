@@ -4,11 +4,11 @@
  * The acks share one timer and one store call. With a call for each, a batch would fill the pool, and the store would seem down.
  */
 
-import type { Timer } from '../../contract/runtime/clock.js'
-import { gathering } from '../../contract/runtime/gathering.js'
-import type { AnyQueue } from '../store/open-queue.js'
-import { SETTLE_BOUND_MS } from '../store/settlements.js'
-import type { AckWatch } from './ack-watch.js'
+import type { Timer } from '../../contract/runtime/clock.ts'
+import { gathering } from '../../contract/runtime/gathering.ts'
+import type { AnyQueue } from '../store/open-queue.ts'
+import { SETTLE_BOUND_MS } from '../store/settlements.ts'
+import type { AckWatch } from './ack-watch.ts'
 
 const FIRST_POLL_MS = 20
 const MAX_POLL_MS = 500

@@ -1,7 +1,7 @@
-import type { Limit } from '../../contract/api/handler.js'
-import type { Rule } from '../../contract/validation/check-options.js'
-import { callSync } from '../../contract/validation/operator-arguments.js'
-import type { AnyDelivery } from './delivery.js'
+import type { Limit } from '../../contract/api/handler.ts'
+import type { Rule } from '../../contract/validation/check-options.ts'
+import { callSync } from '../../contract/validation/operator-arguments.ts'
+import type { AnyDelivery } from './delivery.ts'
 
 /** The value of a limit for one delivery. If its function fails, the worker warns, and the message has no limit. */
 export function valueOfLimit(

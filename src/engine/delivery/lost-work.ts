@@ -27,9 +27,9 @@
  * | … split again             | 1            | 1           |         | yes           | yes              |                  |             |
  */
 
-import type { HeldClaim } from '../claim/held-claim.js'
-import { PartClaim } from '../claim/part-claim.js'
-import type { AnyDelivery } from './delivery.js'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { PartClaim } from '../claim/part-claim.ts'
+import type { AnyDelivery } from './delivery.ts'
 
 /** A release repeats no finished call. The message has passed no stage and no async function, and is whole or still in its split. */
 export function isFresh({ held, root }: AnyDelivery): boolean {

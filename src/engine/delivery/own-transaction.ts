@@ -2,8 +2,8 @@
  * Enqueues and acks inside the caller's own transaction.
  */
 
-import type { Settlement } from '../../contract/api/delivery.js'
-import type { Enqueued, Entry } from '../../contract/api/queue.js'
+import type { Settlement } from '../../contract/api/delivery.ts'
+import type { Enqueued, Entry } from '../../contract/api/queue.ts'
 import type {
   AsyncTransactions,
   NewMessage,
@@ -12,18 +12,18 @@ import type {
   QueueDriver,
   SettleCommand,
   SqlTransaction,
-} from '../../contract/driver/driver.js'
-import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors/errors.js'
-import { AckWatch } from '../claim/ack-watch.js'
-import { ackCommand } from '../claim/ack-with.js'
-import { ACK, forClaim, withNotes } from '../claim/commands.js'
-import type { StoreClaim } from '../claim/store-claim.js'
-import { passAtOnce, withHeaders } from '../store/enqueue-hooks.js'
-import { prepare } from '../store/messages.js'
-import type { AnyQueue, OpenQueue } from '../store/open-queue.js'
-import { encodeResultBy } from '../store/stored-result.js'
-import type { AnyDelivery } from './delivery.js'
-import { fail } from './failure/settle.js'
+} from '../../contract/driver/driver.ts'
+import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors/errors.ts'
+import { AckWatch } from '../claim/ack-watch.ts'
+import { ackCommand } from '../claim/ack-with.ts'
+import { ACK, forClaim, withNotes } from '../claim/commands.ts'
+import type { StoreClaim } from '../claim/store-claim.ts'
+import { passAtOnce, withHeaders } from '../store/enqueue-hooks.ts'
+import { prepare } from '../store/messages.ts'
+import type { AnyQueue, OpenQueue } from '../store/open-queue.ts'
+import { encodeResultBy } from '../store/stored-result.ts'
+import type { AnyDelivery } from './delivery.ts'
+import { fail } from './failure/settle.ts'
 
 export function enqueueIn<T>(queue: OpenQueue<T>, connection: object, entry: Entry<unknown>): Enqueued {
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)

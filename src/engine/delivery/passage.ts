@@ -1,11 +1,11 @@
 /** The state that the operators upstream of the handler have added to a delivery. */
 
-import { neverPrint } from '../../contract/text/printing.js'
-import type { Quota } from '../step/rates/rate-charges.js'
-import type { Step } from '../step/step.js'
-import type { Run } from '../step/time-limit.js'
-import type { Deliveries } from './delivery.js'
-import type { Policies } from './failure/policies.js'
+import { neverPrint } from '../../contract/text/printing.ts'
+import type { Quota } from '../step/rates/rate-charges.ts'
+import type { Step } from '../step/step.ts'
+import type { Run } from '../step/time-limit.ts'
+import type { Deliveries } from './delivery.ts'
+import type { Policies } from './failure/policies.ts'
 
 /** A `rateLimit` that a delivery or a batch has passed, for its key, and the cost that it owes there. */
 export interface RateCharge {

@@ -2,10 +2,10 @@
  * While one key fills a step, looks for a message of another key that suffers from that. Such a message waits upstream in this process,
  * is ready in its store, or arrives late. A broker cannot list its messages, so those show only when they arrive.
  */
-import { isBroker } from '../../contract/driver/features.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { Scope } from '../source/scope.js'
-import type { AnyQueue } from '../store/open-queue.js'
+import { isBroker } from '../../contract/driver/features.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { Scope } from '../source/scope.ts'
+import type { AnyQueue } from '../store/open-queue.ts'
 
 /** A shorter delay of the other keys is not worth a warning. */
 const HARMFUL_MS = 3_000

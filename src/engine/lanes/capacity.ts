@@ -6,13 +6,13 @@
  */
 
 import { BehaviorSubject } from 'rxjs'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { DeliveryHandle } from '../delivery/delivery.js'
-import type { Reporter } from '../observe/reporter.js'
-import { isSuspect } from '../source/quarantine.js'
-import type { Scope } from '../source/scope.js'
-import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../source/throttles.js'
-import type { Prefetch } from './prefetch.js'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { DeliveryHandle } from '../delivery/delivery.ts'
+import type { Reporter } from '../observe/reporter.ts'
+import { isSuspect } from '../source/quarantine.ts'
+import type { Scope } from '../source/scope.ts'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../source/throttles.ts'
+import type { Prefetch } from './prefetch.ts'
 
 /**
  * Whether a batch with this member lets the next one fill while the lanes are busy. Otherwise a stage or a `rateLimit` before it would

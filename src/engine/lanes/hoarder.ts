@@ -1,7 +1,7 @@
 /** Finds a hoard among the messages that wait in an operator. `observe/hoard.ts` says what a hoard is. */
-import type { HeldClaim } from '../claim/held-claim.js'
-import { type Hoarder, MIN_HOARD, MIN_HOARD_MS } from '../observe/hoard.js'
-import type { BufferedValue } from './waiting-room.js'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { type Hoarder, MIN_HOARD, MIN_HOARD_MS } from '../observe/hoard.ts'
+import type { BufferedValue } from './waiting-room.ts'
 
 /** The oldest wait of `room` comes first. `remedyFor` returns `undefined` if the claims skip the backlog already. */
 export function hoarderOf(

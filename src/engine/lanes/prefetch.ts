@@ -4,11 +4,11 @@
  * After a crash, the store counts an attempt for each claim, because it cannot know which handlers have begun. So a message waits
  * only if it has lost no lease yet, and has attempts to spare. Any other message is claimed for a free lane, as without `prefetch`.
  */
-import { integer } from '../../contract/validation/check-options.js'
-import { retriesOfClaim } from '../claim/attempts.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { obstacleOf } from '../source/prefetch-obstacle.js'
-import { LOST_LEASES } from '../source/quarantine.js'
+import { integer } from '../../contract/validation/check-options.ts'
+import { retriesOfClaim } from '../claim/attempts.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { obstacleOf } from '../source/prefetch-obstacle.ts'
+import { LOST_LEASES } from '../source/quarantine.ts'
 
 export const prefetchRule = integer(0, 10_000)
 

@@ -1,6 +1,6 @@
-import { lacksVerb } from '../../contract/driver/whole-driver.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { AnyQueue } from '../store/open-queue.js'
+import { lacksVerb } from '../../contract/driver/whole-driver.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { AnyQueue } from '../store/open-queue.ts'
 
 /** A message that has waited longer than this needs the store's confirmation before it starts. */
 export const RECHECK_MS = 1_000

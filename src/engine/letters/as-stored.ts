@@ -2,13 +2,13 @@
  * Lets a move keep the stored JSON of a message. A decode may have rounded its numbers.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { ForwardTarget } from '../../contract/api/queue.js'
-import { type AsyncCodec, Encoded } from '../../contract/codecs/codec.js'
-import { decodeBy } from '../../contract/codecs/codec-calls.js'
-import type { Claim } from '../../contract/driver/driver.js'
-import { endSignalOf } from '../claim/end-signal.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { openQueueOf } from '../store/open-queue.js'
+import type { ForwardTarget } from '../../contract/api/queue.ts'
+import { type AsyncCodec, Encoded } from '../../contract/codecs/codec.ts'
+import { decodeBy } from '../../contract/codecs/codec-calls.ts'
+import type { Claim } from '../../contract/driver/driver.ts'
+import { endSignalOf } from '../claim/end-signal.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { openQueueOf } from '../store/open-queue.ts'
 
 /** A message that was decoded anew, because user code may have changed its payload in place. */
 interface Original {

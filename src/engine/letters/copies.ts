@@ -1,11 +1,11 @@
 /**
  * Stores the copies that forwards and moves make. Those of one tick, such as the members of a batch, go with one call.
  */
-import type { EnqueueStatus, NewMessage } from '../../contract/driver/driver.js'
-import { BackendUnavailableError } from '../../contract/errors/errors.js'
-import { gathering } from '../../contract/runtime/gathering.js'
-import type { AnyQueue } from '../store/open-queue.js'
-import { rethrowRefusal } from '../store/room.js'
+import type { EnqueueStatus, NewMessage } from '../../contract/driver/driver.ts'
+import { BackendUnavailableError } from '../../contract/errors/errors.ts'
+import { gathering } from '../../contract/runtime/gathering.ts'
+import type { AnyQueue } from '../store/open-queue.ts'
+import { rethrowRefusal } from '../store/room.ts'
 
 export type StoreCopy = (target: AnyQueue, message: NewMessage) => Promise<EnqueueStatus>
 

@@ -1,9 +1,9 @@
 /**
  * Keeps a payload from leaving its codec by accident. The codec may encrypt, and a new queue without one stores readable JSON.
  */
-import { ownCodec } from '../../contract/codecs/codec.js'
-import { describeValue, InvalidOptionError } from '../../contract/errors/errors.js'
-import { type AnyQueue, openQueueOf } from '../store/open-queue.js'
+import { ownCodec } from '../../contract/codecs/codec.ts'
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
+import { type AnyQueue, openQueueOf } from '../store/open-queue.ts'
 
 type Home = Pick<AnyQueue, 'name' | 'options'>
 

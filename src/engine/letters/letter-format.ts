@@ -4,9 +4,9 @@
  * Say a codec writes `{ value, dates }`, and the other queue has `json()`, which refuses the `Date`. The letter then keeps
  * its stored bytes. Those are JSON too, so only a mark tells them from a converted payload.
  */
-import { type AsyncCodec, isStandIn, json, storedJson } from '../../contract/codecs/codec.js'
-import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.js'
-import { KEPT, markIn, storedAs } from '../../contract/reserved/origin.js'
+import { type AsyncCodec, isStandIn, json, storedJson } from '../../contract/codecs/codec.ts'
+import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'
+import { KEPT, markIn, storedAs } from '../../contract/reserved/origin.ts'
 
 type Codec = AsyncCodec<unknown>
 

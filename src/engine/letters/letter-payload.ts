@@ -4,17 +4,17 @@
  * A letter is always made from the stored bytes, because the failed handler may have changed its payload in place.
  */
 
-import type { ForwardTarget } from '../../contract/api/queue.js'
-import { type AsyncCodec, Encoded, json } from '../../contract/codecs/codec.js'
-import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.js'
-import { TRANSFORMED } from '../../contract/reserved/origin.js'
-import { endSignalOf } from '../claim/end-signal.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { decode, Unchecked, validate } from '../store/messages.js'
-import { type OpenQueue, openQueueOf } from '../store/open-queue.js'
-import { asStored } from './as-stored.js'
-import { codecOf, markOfEncoded, markOfKept, read } from './letter-format.js'
-import { isAlike } from './payload-walks.js'
+import type { ForwardTarget } from '../../contract/api/queue.ts'
+import { type AsyncCodec, Encoded, json } from '../../contract/codecs/codec.ts'
+import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'
+import { TRANSFORMED } from '../../contract/reserved/origin.ts'
+import { endSignalOf } from '../claim/end-signal.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { decode, Unchecked, validate } from '../store/messages.ts'
+import { type OpenQueue, openQueueOf } from '../store/open-queue.ts'
+import { asStored } from './as-stored.ts'
+import { codecOf, markOfEncoded, markOfKept, read } from './letter-format.ts'
+import { isAlike } from './payload-walks.ts'
 
 export interface LetterPayload {
   readonly payload: unknown

@@ -4,14 +4,14 @@
  * If a schema turns 25 euros into 2,500 cents, a caller who does mean 2,500 euros says so with the option `repair`.
  */
 import { inspect } from 'node:util'
-import { decodeBy, unlessRefused } from '../../contract/codecs/codec-calls.js'
-import { PayloadError } from '../../contract/errors/errors.js'
-import { isTransformed } from '../../contract/reserved/origin.js'
-import type { Problem } from '../observe/causes/index.js'
-import { decode } from '../store/messages.js'
-import type { OpenQueue } from '../store/open-queue.js'
-import { bytesForHome, codecOf, type LetterContent } from './letter-format.js'
-import { differingLeaves, findLeaf } from './payload-walks.js'
+import { decodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'
+import { PayloadError } from '../../contract/errors/errors.ts'
+import { isTransformed } from '../../contract/reserved/origin.ts'
+import type { Problem } from '../observe/causes/index.ts'
+import { decode } from '../store/messages.ts'
+import type { OpenQueue } from '../store/open-queue.ts'
+import { bytesForHome, codecOf, type LetterContent } from './letter-format.ts'
+import { differingLeaves, findLeaf } from './payload-walks.ts'
 
 export interface RepairedLetter extends LetterContent {
   /** The id in the first queue. */

@@ -3,22 +3,22 @@
  * and would drop the letter as a duplicate of itself.
  */
 
-import type { Entry } from '../../contract/api/queue.js'
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { lacksVerb } from '../../contract/driver/whole-driver.js'
-import { BackendUnavailableError, describeValue } from '../../contract/errors/errors.js'
-import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/reserved/origin.js'
-import { claimedAtOf, sleep } from '../../contract/runtime/clock.js'
-import { NonRetryableError } from '../../contract/settings/retries.js'
-import { endSignalOf } from '../claim/end-signal.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { Unchecked } from '../store/messages.js'
-import type { OpenQueue } from '../store/open-queue.js'
-import { CALL_BOUND_MS } from '../store/store-call.js'
-import { isCopyOf, TICK_MS } from './copy-id.js'
-import { codecOf, read } from './letter-format.js'
-import { isAlike } from './payload-walks.js'
-import { checkRepair } from './repair-check.js'
+import type { Entry } from '../../contract/api/queue.ts'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { lacksVerb } from '../../contract/driver/whole-driver.ts'
+import { BackendUnavailableError, describeValue } from '../../contract/errors/errors.ts'
+import { isTransformed, markIn, originOf, ownHeadersOf, storedAs } from '../../contract/reserved/origin.ts'
+import { claimedAtOf, sleep } from '../../contract/runtime/clock.ts'
+import { NonRetryableError } from '../../contract/settings/retries.ts'
+import { endSignalOf } from '../claim/end-signal.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { Unchecked } from '../store/messages.ts'
+import type { OpenQueue } from '../store/open-queue.ts'
+import { CALL_BOUND_MS } from '../store/store-call.ts'
+import { isCopyOf, TICK_MS } from './copy-id.ts'
+import { codecOf, read } from './letter-format.ts'
+import { isAlike } from './payload-walks.ts'
+import { checkRepair } from './repair-check.ts'
 
 type Located = Pick<OpenQueue<never>, 'backend' | 'name'>
 

@@ -1,7 +1,7 @@
 /** Finds the cause of a warning in an event. */
-import type { Failure, OwnEvent } from '../../contract/monitoring/events.js'
-import type { Problem } from './causes/index.js'
-import { CAUSES } from './causes/index.js'
+import type { Failure, OwnEvent } from '../../contract/monitoring/events.ts'
+import type { Problem } from './causes/index.ts'
+import { CAUSES } from './causes/index.ts'
 
 /** A driver sends only a code and a text. So each of these causes has a different code. */
 const OF_DRIVERS = ['broker', 'consumer-timeout', 'target'] as const

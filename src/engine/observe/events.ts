@@ -4,10 +4,10 @@
 
 import { isPromise } from 'node:util/types'
 import { Observable, type Observer, type Subscriber } from 'rxjs'
-import type { SourceEvent } from '../../contract/monitoring/events.js'
-import { isolate } from '../../contract/runtime/background.js'
-import { printingError } from '../../contract/text/printing.js'
-import { isSubscriber } from '../async/subscriber.js'
+import type { SourceEvent } from '../../contract/monitoring/events.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import { printingError } from '../../contract/text/printing.ts'
+import { isSubscriber } from '../async/subscriber.ts'
 
 /** Where a consumer sends its events. */
 export interface EventSink {

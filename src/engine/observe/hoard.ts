@@ -3,7 +3,7 @@
  * report tells of it, and no warning.
  */
 
-import type { HoardReport } from '../../contract/monitoring/report.js'
+import type { HoardReport } from '../../contract/monitoring/report.ts'
 
 /** Fewer messages, or a shorter wait, may just keep the lanes busy. */
 export const MIN_HOARD = 20

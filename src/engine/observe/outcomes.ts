@@ -1,10 +1,10 @@
 /**
  * Counts how the calls of one step end, and remembers how long they take.
  */
-import type { Claim } from '../../contract/driver/driver.js'
-import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.js'
-import { printable, shortened } from '../../contract/text/safe-text.js'
-import { describeReason } from './causes/describe.js'
+import type { Claim } from '../../contract/driver/driver.ts'
+import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.ts'
+import { printable, shortened } from '../../contract/text/safe-text.ts'
+import { describeReason } from './causes/describe.ts'
 
 /** The quickest of this many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16

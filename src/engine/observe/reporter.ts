@@ -1,21 +1,21 @@
 /**
  * Counts how the messages of one consumer end, and sends its events and warnings.
  */
-import type { LeaseLostError } from '../../contract/errors/errors.js'
+import type { LeaseLostError } from '../../contract/errors/errors.ts'
 import {
   type Failure,
   NOTHING_RELEASED,
   type OwnEvent,
   type SettledAs,
   type Summary,
-} from '../../contract/monitoring/events.js'
-import { holdsRecords } from '../../contract/reserved/names.js'
-import { printingError } from '../../contract/text/printing.js'
-import type { Problem } from './causes/index.js'
-import { problemOfFailure } from './event-problems.js'
-import { callObserver, type EventSink } from './events.js'
-import type { Outcomes } from './outcomes.js'
-import { eventOf, type Warnings } from './warnings.js'
+} from '../../contract/monitoring/events.ts'
+import { holdsRecords } from '../../contract/reserved/names.ts'
+import { printingError } from '../../contract/text/printing.ts'
+import type { Problem } from './causes/index.ts'
+import { problemOfFailure } from './event-problems.ts'
+import { callObserver, type EventSink } from './events.ts'
+import type { Outcomes } from './outcomes.ts'
+import { eventOf, type Warnings } from './warnings.ts'
 
 export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
 

@@ -1,5 +1,5 @@
 /** Recognises the calls of a step that repeat earlier ones, so that a report can count them. */
-import type { Claim } from '../../contract/driver/driver.js'
+import type { Claim } from '../../contract/driver/driver.ts'
 
 /** A step recognises the repeats of at least this many of the latest messages that it has left unacked. */
 const REMEMBERED = 10_000

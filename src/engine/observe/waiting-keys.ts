@@ -1,8 +1,8 @@
 /**
  * Ranks the keys that wait in a step. A report has only the first few, so that its record stays small.
  */
-import type { StepDetails } from '../../contract/monitoring/report.js'
-import { shortened } from '../../contract/text/safe-text.js'
+import type { StepDetails } from '../../contract/monitoring/report.ts'
+import { shortened } from '../../contract/text/safe-text.ts'
 
 const MAX_KEYS = 5
 const MAX_KEY_LENGTH = 100

@@ -2,15 +2,15 @@
  * Sends the warnings of one queue object: once a minute at most for each cause, so that no cause hides another.
  */
 
-import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.js'
-import type { WarningCode } from '../../contract/monitoring/warning-codes.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import { describeName, printable, warningText } from '../../contract/text/safe-text.js'
-import type { Cause } from './causes/cause.js'
-import { topOfStack } from './causes/describe.js'
-import { CAUSES, type Problem } from './causes/index.js'
-import { problemIn } from './event-problems.js'
-import { callObserver, emitWarning } from './events.js'
+import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.ts'
+import type { WarningCode } from '../../contract/monitoring/warning-codes.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { describeName, printable, warningText } from '../../contract/text/safe-text.ts'
+import type { Cause } from './causes/cause.ts'
+import { topOfStack } from './causes/describe.ts'
+import { CAUSES, type Problem } from './causes/index.ts'
+import { problemIn } from './event-problems.ts'
+import { callObserver, emitWarning } from './events.ts'
 
 export const WARN_EVERY_MS = 60_000
 

@@ -2,15 +2,15 @@
  * The facts of a failed call, and the steps that the recovery of one message and the search of a batch share.
  */
 import { abortable } from 'abort-controller-x'
-import { isBatchError } from '../../contract/errors/batch-error.js'
-import { without } from '../async/without.js'
-import { noteRetry } from '../claim/repeats.js'
-import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
-import { fail, release, type Settle } from '../delivery/failure/settle.js'
-import { wouldRepeatParts } from '../delivery/lost-work.js'
-import type { Calls } from '../step/work.js'
-import { meetRefusal, releaseOf } from './cooldowns/refusal.js'
-import type { RefusedCall } from './cooldowns/rules.js'
+import { isBatchError } from '../../contract/errors/batch-error.ts'
+import { without } from '../async/without.ts'
+import { noteRetry } from '../claim/repeats.ts'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
+import { fail, release, type Settle } from '../delivery/failure/settle.ts'
+import { wouldRepeatParts } from '../delivery/lost-work.ts'
+import type { Calls } from '../step/work.ts'
+import { meetRefusal, releaseOf } from './cooldowns/refusal.ts'
+import type { RefusedCall } from './cooldowns/rules.ts'
 
 /** The calls of a step for one value. `callNumber` counts those under one claim for `retryInPlace`, from 1. */
 export type Caller = Calls<unknown>

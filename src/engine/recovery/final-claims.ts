@@ -3,15 +3,15 @@
  * `onFailure` and `deadLetter({ to, all: true })` hear of them.
  */
 
-import type { ForwardTarget } from '../../contract/api/queue.js'
-import { reasonOfExpiry } from '../../contract/settings/expiry.js'
-import { hasCrashedLast } from '../../contract/settings/retries.js'
-import { hasMissedDeadline } from '../claim/attempts.js'
-import { keyOf } from '../claim/place.js'
-import type { StoreClaim } from '../claim/store-claim.js'
-import type { AnyDelivery } from '../delivery/delivery.js'
-import { moveOrKeep } from '../delivery/failure/settle.js'
-import type { Death } from '../letters/forward.js'
+import type { ForwardTarget } from '../../contract/api/queue.ts'
+import { reasonOfExpiry } from '../../contract/settings/expiry.ts'
+import { hasCrashedLast } from '../../contract/settings/retries.ts'
+import { hasMissedDeadline } from '../claim/attempts.ts'
+import { keyOf } from '../claim/place.ts'
+import type { StoreClaim } from '../claim/store-claim.ts'
+import type { AnyDelivery } from '../delivery/delivery.ts'
+import { moveOrKeep } from '../delivery/failure/settle.ts'
+import type { Death } from '../letters/forward.ts'
 
 const MISSED_DEADLINE = 'its deadline passed before a worker could retry it'
 

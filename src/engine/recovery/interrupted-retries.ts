@@ -4,10 +4,10 @@
  * A message that keeps coming back continues that count. Otherwise its retries would start over each time, and it would never use up an
  * attempt. A batch needs no count, because `failed-batches.ts` narrows it down.
  */
-import { RecentMap } from '../async/recent-map.js'
-import { indexesOf } from '../claim/place.js'
-import { hasReturnedOften } from '../claim/repeats.js'
-import type { Deliveries } from '../delivery/delivery.js'
+import { RecentMap } from '../async/recent-map.ts'
+import { indexesOf } from '../claim/place.ts'
+import { hasReturnedOften } from '../claim/repeats.ts'
+import type { Deliveries } from '../delivery/delivery.ts'
 
 export class InterruptedRetries {
   readonly #nextCalls = new RecentMap<string, number>()

@@ -12,18 +12,18 @@
  * `decide` and `fail` stand in `../delivery/failure/`, because `delivery.fail()` calls them too.
  */
 
-import { PartClaim } from '../claim/part-claim.js'
-import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
-import { decide } from '../delivery/failure/decide.js'
-import { report } from '../delivery/failure/failed-event.js'
-import { type Decision, isOutage } from '../delivery/failure/policies.js'
-import { fail } from '../delivery/failure/settle.js'
-import { isFresh } from '../delivery/lost-work.js'
-import { BatchSearch } from './batches/batch-search.js'
-import { isMemberErrors } from './batches/member-errors.js'
-import type { RefusedCall } from './cooldowns/rules.js'
-import { type Caller, FailedCall, type Repeat, runAgain, waitForRetry } from './failed-call.js'
-import { OutageLane } from './outages/outage-lane.js'
+import { PartClaim } from '../claim/part-claim.ts'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
+import { decide } from '../delivery/failure/decide.ts'
+import { report } from '../delivery/failure/failed-event.ts'
+import { type Decision, isOutage } from '../delivery/failure/policies.ts'
+import { fail } from '../delivery/failure/settle.ts'
+import { isFresh } from '../delivery/lost-work.ts'
+import { BatchSearch } from './batches/batch-search.ts'
+import { isMemberErrors } from './batches/member-errors.ts'
+import type { RefusedCall } from './cooldowns/rules.ts'
+import { type Caller, FailedCall, type Repeat, runAgain, waitForRetry } from './failed-call.ts'
+import { OutageLane } from './outages/outage-lane.ts'
 
 /** Recovers the calls of a step for one value. */
 export class Recovery {

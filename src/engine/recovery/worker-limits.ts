@@ -3,18 +3,18 @@
  * `claim/attempts.ts` keeps the limits of each claim, and applies them when its attempt fails.
  */
 
-import type { RetryOptions } from '../../contract/api/handler.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import { type Retries, retryFactsOf } from '../../contract/settings/retries.js'
-import { duration, integer } from '../../contract/validation/check-options.js'
-import { retriesOfQueue, retryMsLeft, shortenRetries, workerLimitsOf } from '../claim/attempts.js'
-import type { ClaimContext } from '../claim/context.js'
-import { PartClaim } from '../claim/part-claim.js'
-import type { AnyDelivery } from '../delivery/delivery.js'
-import { backoffMs, queueForFinal } from '../delivery/failure/decide.js'
-import { fatalVerdict } from '../delivery/failure/settle.js'
-import { valueOfLimit } from '../delivery/limit.js'
-import { endWithoutCall, type FinalEnd } from './final-claims.js'
+import type { RetryOptions } from '../../contract/api/handler.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import { type Retries, retryFactsOf } from '../../contract/settings/retries.ts'
+import { duration, integer } from '../../contract/validation/check-options.ts'
+import { retriesOfQueue, retryMsLeft, shortenRetries, workerLimitsOf } from '../claim/attempts.ts'
+import type { ClaimContext } from '../claim/context.ts'
+import { PartClaim } from '../claim/part-claim.ts'
+import type { AnyDelivery } from '../delivery/delivery.ts'
+import { backoffMs, queueForFinal } from '../delivery/failure/decide.ts'
+import { fatalVerdict } from '../delivery/failure/settle.ts'
+import { valueOfLimit } from '../delivery/limit.ts'
+import { endWithoutCall, type FinalEnd } from './final-claims.ts'
 
 const [COUNT, DURATION] = [integer(1), duration(0)]
 /** Any backoff has stopped growing by then, or nearly so. */

@@ -5,7 +5,7 @@
  * held up, and those after it wait. If no step has such a load, the messages come too slowly: the queue has none, or holds them back, or
  * the lanes wait for the store.
  */
-import { describeName } from '../../contract/text/safe-text.js'
+import { describeName } from '../../contract/text/safe-text.ts'
 import {
   type Finding,
   hasKeyBacklog,
@@ -20,7 +20,7 @@ import {
   readerOf,
   SATURATED,
   waitsForLaterSteps,
-} from './readings.js'
+} from './readings.ts'
 
 /** Two loads that differ by no more than this count as equal. */
 const AS_BUSY = 0.02

@@ -1,8 +1,8 @@
 /**
  * Judges how the calls of a step end. The warning of `runWorker`, the reports and the findings only word this answer.
  */
-import type { StepDetails } from '../../contract/monitoring/report.js'
-import { NOTABLE } from './readings.js'
+import type { StepDetails } from '../../contract/monitoring/report.ts'
+import { NOTABLE } from './readings.ts'
 
 /** Fewer failures may be chance. */
 export const FEW_FAILURES = 3

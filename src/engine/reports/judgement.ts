@@ -8,10 +8,10 @@
  *   troubles.ts      lets failures and refusals overrule that finding
  *   remedies.ts      turns a finding into advice, unless doubts.ts finds a figure that speaks against it
  */
-import type { FlowReport, StepDetails, StepReport } from '../../contract/monitoring/report.js'
-import { findBottleneck } from './bottleneck.js'
-import { advise } from './remedies.js'
-import { findTrouble } from './troubles.js'
+import type { FlowReport, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
+import { findBottleneck } from './bottleneck.ts'
+import { advise } from './remedies.ts'
+import { findTrouble } from './troubles.ts'
 
 /** A report without its judgement. */
 export type Figures = Omit<FlowReport, 'bottleneck'>

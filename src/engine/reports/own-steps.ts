@@ -2,8 +2,8 @@
  * Chooses the steps that the record of each queue shows. If each record held all sources, the bytes would grow with the square of the
  * width of a `merge`. So in a wide flow a queue gets only the steps that its own messages pass.
  */
-import type { StepDetails, StepReport } from '../../contract/monitoring/report.js'
-import type { Figures } from './judgement.js'
+import type { StepDetails, StepReport } from '../../contract/monitoring/report.ts'
+import type { Figures } from './judgement.ts'
 
 const MAX_SOURCES_SHOWN = 8
 

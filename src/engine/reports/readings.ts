@@ -1,8 +1,8 @@
 /**
  * The figures of a step, and the measures that the judgement derives from them.
  */
-import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/monitoring/report.js'
-import { describeName, stepTitle } from '../../contract/text/safe-text.js'
+import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
+import { describeName, stepTitle } from '../../contract/text/safe-text.ts'
 
 /** With this load, a step cannot go much faster. */
 export const SATURATED = 0.9

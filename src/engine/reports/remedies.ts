@@ -3,10 +3,10 @@
  *
  * `npm run simulate -- --advice` applies each remedy, and checks that the pipeline then acks more messages.
  */
-import type { Bottleneck, Change } from '../../contract/monitoring/report.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import { findDoubt } from './doubts.js'
-import { type Finding, hasLanes, NOTABLE, nameOf, percent, type Reading, type Readings, SATURATED } from './readings.js'
+import type { Bottleneck, Change } from '../../contract/monitoring/report.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import { findDoubt } from './doubts.ts'
+import { type Finding, hasLanes, NOTABLE, nameOf, percent, type Reading, type Readings, SATURATED } from './readings.ts'
 
 const REMEDIES: Record<Change['kind'], (target: string) => string> = {
   'more-lanes': (target) => `Give ${target} more lanes, or make ${target === 'it' ? 'its' : 'their'} calls quicker.`,

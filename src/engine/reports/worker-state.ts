@@ -1,7 +1,7 @@
 /**
  * The health and the settings of a worker, in its report. They let a diagnosis name a broken worker, and advise no setting that is in use.
  */
-import { FEW_FAILURES } from './health.js'
+import { FEW_FAILURES } from './health.ts'
 
 export const WORKER_SETTINGS = ['isolateKeys', 'outlastOutages', 'timeoutMs'] as const
 export type WorkerSetting = (typeof WORKER_SETTINGS)[number]

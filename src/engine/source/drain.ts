@@ -4,7 +4,7 @@
  * A handler may enqueue into a queue of the flow that was found empty before. So a finding counts only if no delivery has
  * ended since its claim went out.
  */
-import type { Waiter } from './waiter.js'
+import type { Waiter } from './waiter.ts'
 
 interface Member {
   readonly stop: () => void

@@ -2,9 +2,9 @@
  * The queues that a flow was asked to finish, by `until` or by `drain`. A signal that comes before their end leaves the flow unfinished.
  */
 
-import type { SourceOptions } from '../../contract/api/queue.js'
-import { CancelledError } from '../../contract/errors/errors.js'
-import type { Consumer } from './consumer.js'
+import type { SourceOptions } from '../../contract/api/queue.ts'
+import { CancelledError } from '../../contract/errors/errors.ts'
+import type { Consumer } from './consumer.ts'
 
 /** Ends the operators at a cut. It does not say that a signal has come, because `source.stop()` may cause a cut too. */
 export class CutError extends CancelledError {}

@@ -5,10 +5,10 @@
  * Such a program has passed no signal, so it may not catch the error, which then ends the process. So the error comes last.
  */
 
-import { CancelledError } from '../../contract/errors/errors.js'
-import { type Clock, waitAtMost } from '../../contract/runtime/clock.js'
-import { describeName } from '../../contract/text/safe-text.js'
-import { whenStopsHaveEnded } from './stopping.js'
+import { CancelledError } from '../../contract/errors/errors.ts'
+import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
+import { describeName } from '../../contract/text/safe-text.ts'
+import { whenStopsHaveEnded } from './stopping.ts'
 
 /** Not without a bound, because the flow may run in a handler of a script that it waits for. */
 const FINISH_MS = 10_000

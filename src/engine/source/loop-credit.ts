@@ -3,9 +3,9 @@
  *
  * A source with `credit` has a bound of its own. All other sources of the loop share one.
  */
-import { YoungSet } from '../async/young-set.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { BlockedClaimants, type Claimant, type ClaimThrottle } from './throttles.js'
+import { YoungSet } from '../async/young-set.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from './throttles.ts'
 
 /** How many deliveries user code may hold without the option `credit`. */
 export const MAX_UNSETTLED = 1_000

@@ -2,9 +2,9 @@
  * Warns when a handler gets another payload than its producer has stored. A refusal would make dead letters for a field that the
  * handler may never read.
  */
-import { JSON_CODEC, LOOSE_JSON_CODEC } from '../../contract/codecs/codec.js'
-import { changeIn } from '../../contract/codecs/json-changes.js'
-import type { HeldClaim } from '../claim/held-claim.js'
+import { JSON_CODEC, LOOSE_JSON_CODEC } from '../../contract/codecs/codec.ts'
+import { changeIn } from '../../contract/codecs/json-changes.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
 
 export function warnIfChanged({ queue, claim, options, reporter }: HeldClaim): void {
   const { codec } = queue

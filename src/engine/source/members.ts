@@ -1,10 +1,10 @@
 /**
  * The consumers of one scope. `repeat` and `switchMap` start one in each round, so a closed consumer leaves only its counts behind.
  */
-import type { Summary } from '../../contract/monitoring/events.js'
-import { addUp, NOTHING_DONE } from '../observe/reporter.js'
-import { WeakList } from '../store/weak-list.js'
-import type { Consumer } from './consumer.js'
+import type { Summary } from '../../contract/monitoring/events.ts'
+import { addUp, NOTHING_DONE } from '../observe/reporter.ts'
+import { WeakList } from '../store/weak-list.ts'
+import type { Consumer } from './consumer.ts'
 
 type Member = Pick<
   Consumer<never>,

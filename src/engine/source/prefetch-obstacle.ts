@@ -1,9 +1,9 @@
 /**
  * The settings under which no message may wait for a lane.
  */
-import type { PrefetchObstacle } from '../../contract/monitoring/events.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { LOST_LEASES } from './quarantine.js'
+import type { PrefetchObstacle } from '../../contract/monitoring/events.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { LOST_LEASES } from './quarantine.ts'
 
 /** A claim, or the context of its consumer. */
 type Terms = Pick<HeldClaim, 'queue' | 'options'>

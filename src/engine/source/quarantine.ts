@@ -12,12 +12,12 @@
  * outage would empty all lanes at each return, for a day.
  */
 
-import { type Clock, waitAtMost } from '../../contract/runtime/clock.js'
-import { retriesOfClaim } from '../claim/attempts.js'
-import type { ClaimContext } from '../claim/context.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { StoreClaim } from '../claim/store-claim.js'
-import type { Claimant } from './throttles.js'
+import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
+import { retriesOfClaim } from '../claim/attempts.ts'
+import type { ClaimContext } from '../claim/context.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { StoreClaim } from '../claim/store-claim.ts'
+import type { Claimant } from './throttles.ts'
 
 /** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
 export const LOST_LEASES = 2

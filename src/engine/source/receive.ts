@@ -2,16 +2,16 @@
  * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
  */
 
-import type { ReceiveOptions } from '../../contract/api/queue.js'
-import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors/errors.js'
-import type { SourceEvent } from '../../contract/monitoring/events.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import { onAbort } from '../async/signals.js'
-import { consumerOptions } from '../claim/context.js'
-import type { DeliveryHandle } from '../delivery/delivery.js'
-import { describeReason } from '../observe/causes/describe.js'
-import type { OpenQueue } from '../store/open-queue.js'
-import { Consumer } from './consumer.js'
+import type { ReceiveOptions } from '../../contract/api/queue.ts'
+import { BackendError, BackendUnavailableError, CancelledError } from '../../contract/errors/errors.ts'
+import type { SourceEvent } from '../../contract/monitoring/events.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { onAbort } from '../async/signals.ts'
+import { consumerOptions } from '../claim/context.ts'
+import type { DeliveryHandle } from '../delivery/delivery.ts'
+import { describeReason } from '../observe/causes/describe.ts'
+import type { OpenQueue } from '../store/open-queue.ts'
+import { Consumer } from './consumer.ts'
 
 /** How long `tryReceive()` waits for the backend. */
 const ANSWER_BOUND_MS = 10_000

@@ -3,10 +3,10 @@
  *
  * The store sends no hint when such a key gets room, so this list resumes the claim loop.
  */
-import { MAX_SKIP_KEYS } from '../../contract/settings/ceilings.js'
-import type { ClaimContext } from '../claim/context.js'
-import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.js'
-import type { Claimant } from './throttles.js'
+import { MAX_SKIP_KEYS } from '../../contract/settings/ceilings.ts'
+import type { ClaimContext } from '../claim/context.ts'
+import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-keys.ts'
+import type { Claimant } from './throttles.ts'
 
 export class SkipList implements RoomListener {
   /** The skipped keys for which the claim loop waits. */

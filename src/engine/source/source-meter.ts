@@ -4,10 +4,10 @@
  * A queue counts as empty or limited from a short reply until a full one, also while no lane wants a message. Otherwise a handler
  * that is always busy with small batches would look too slow.
  */
-import type { ClaimReply } from '../../contract/driver/driver.js'
-import type { ClaimContext } from '../claim/context.js'
-import type { Limit, Meter } from '../observe/meter.js'
-import { obstacleOf } from './prefetch-obstacle.js'
+import type { ClaimReply } from '../../contract/driver/driver.ts'
+import type { ClaimContext } from '../claim/context.ts'
+import type { Limit, Meter } from '../observe/meter.ts'
+import { obstacleOf } from './prefetch-obstacle.ts'
 
 export class SourceMeter {
   #queue: 'backlog' | 'empty' | 'limited' = 'backlog'

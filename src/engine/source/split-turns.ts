@@ -3,8 +3,8 @@
  *
  * Without turns, the first split answers all requests of a `batch` in one go, and a small file gets only one row into each batch.
  */
-import type { Clock } from '../../contract/runtime/clock.js'
-import type { HeldClaim } from '../claim/held-claim.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
 
 export class SplitTurns {
   #isEnabled = false

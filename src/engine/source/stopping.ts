@@ -12,13 +12,13 @@
  * messages then gets only the time that is left.
  */
 
-import { lacksVerb } from '../../contract/driver/whole-driver.js'
-import type { CancelledError } from '../../contract/errors/errors.js'
-import { type Clock, type Timer, waitAtMost } from '../../contract/runtime/clock.js'
-import type { ClaimContext } from '../claim/context.js'
-import { SETTLE_BOUND_MS } from '../store/settlements.js'
-import type { ClaimCalls } from './claim-calls.js'
-import { releaseNewestFirst } from './inbox.js'
+import { lacksVerb } from '../../contract/driver/whole-driver.ts'
+import type { CancelledError } from '../../contract/errors/errors.ts'
+import { type Clock, type Timer, waitAtMost } from '../../contract/runtime/clock.ts'
+import type { ClaimContext } from '../claim/context.ts'
+import { SETTLE_BOUND_MS } from '../store/settlements.ts'
+import type { ClaimCalls } from './claim-calls.ts'
+import { releaseNewestFirst } from './inbox.ts'
 
 export interface StopOptions {
   readonly drainMs?: number | undefined

@@ -6,10 +6,10 @@
  * row of RxJS operators has a tail, which becomes active when a handler before it begins.
  */
 
-import { sleep, waitAtMost } from '../../contract/runtime/clock.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { refuseHandlers } from '../claim/second-handler.js'
-import type { Scope } from './scope.js'
+import { sleep, waitAtMost } from '../../contract/runtime/clock.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { refuseHandlers } from '../claim/second-handler.ts'
+import type { Scope } from './scope.ts'
 
 /** The consumer whose results a tail gets. */
 export type Origin = Pick<HeldClaim, 'queue' | 'options' | 'reporter'>

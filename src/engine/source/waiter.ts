@@ -3,8 +3,8 @@
  *
  * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
  */
-import type { Clock, Timer } from '../../contract/runtime/clock.js'
-import type { AnyQueue } from '../store/open-queue.js'
+import type { Clock, Timer } from '../../contract/runtime/clock.ts'
+import type { AnyQueue } from '../store/open-queue.ts'
 
 export class Waiter {
   #resumed: PromiseWithResolvers<void> | undefined

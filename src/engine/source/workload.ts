@@ -5,12 +5,12 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
-import type { CancelledError } from '../../contract/errors/errors.js'
-import { YoungSet } from '../async/young-set.js'
-import type { SettledWork } from '../claim/settled-work.js'
-import type { StoreClaim } from '../claim/store-claim.js'
-import { ConsumerCooldowns } from '../recovery/cooldowns/consumer-cooldowns.js'
-import type { Claimant } from './throttles.js'
+import type { CancelledError } from '../../contract/errors/errors.ts'
+import { YoungSet } from '../async/young-set.ts'
+import type { SettledWork } from '../claim/settled-work.ts'
+import type { StoreClaim } from '../claim/store-claim.ts'
+import { ConsumerCooldowns } from '../recovery/cooldowns/consumer-cooldowns.ts'
+import type { Claimant } from './throttles.ts'
 
 type Phase = 'open' | 'stopping' | 'releasing'
 

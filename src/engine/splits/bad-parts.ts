@@ -4,7 +4,7 @@
  * An id depends on the index of its part. When the source has changed, a bad item runs again under another index. That item then takes its
  * former id, so that the other queue recognises the repeat.
  */
-import type { StoredSplit } from '../store/stored-cursor.js'
+import type { StoredSplit } from '../store/stored-cursor.ts'
 
 type Stored = Pick<StoredSplit, 'setAside' | 'setAsideIds' | 'formerIds' | 'forgiven'>
 /** `item` is a fingerprint without the index. */

@@ -11,9 +11,9 @@
  *                          └─the second read finds a third item───▶ the items vary: trust the checkpoint
  */
 
-import { encodeJson } from '../../contract/codecs/codec.js'
-import type { StoredSplit } from '../store/stored-cursor.js'
-import { decodeResult } from '../store/stored-result.js'
+import { encodeJson } from '../../contract/codecs/codec.ts'
+import type { StoredSplit } from '../store/stored-cursor.ts'
+import { decodeResult } from '../store/stored-result.ts'
 
 /** A checkpoint, or the beginning of the split. */
 interface Start {

@@ -8,8 +8,8 @@
  * its own, so that the items that share the value can share its hash.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
-import { describeValue, PipelineError } from '../../contract/errors/errors.js'
-import { privateFieldsOf } from './private-fields.js'
+import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
+import { privateFieldsOf } from './private-fields.ts'
 
 /** Each fingerprint is a whole number below this one. */
 export const FINGERPRINTS = 2 ** 48

@@ -2,7 +2,7 @@
  * Checks what the function of a split has returned, and reads it in a way that can be ended at any time.
  */
 import { isPromise } from 'node:util/types'
-import { describeValue, PipelineError } from '../../contract/errors/errors.js'
+import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
 
 export type Items<R> = Iterable<R> | AsyncIterable<R>
 

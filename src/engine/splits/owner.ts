@@ -8,9 +8,9 @@
  *
  * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
  */
-import type { AnyDelivery } from '../delivery/delivery.js'
-import type { SplitCode } from '../source/scope.js'
-import type { StoredSplit } from '../store/stored-cursor.js'
+import type { AnyDelivery } from '../delivery/delivery.ts'
+import type { SplitCode } from '../source/scope.ts'
+import type { StoredSplit } from '../store/stored-cursor.ts'
 
 export type Owner = Pick<StoredSplit, 'name' | 'among' | 'at'>
 

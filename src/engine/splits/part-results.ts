@@ -4,14 +4,14 @@
  * They are weighed as they come. Once they exceed what a store takes, they are dropped, so that they cannot fill the memory.
  */
 
-import type { Claim } from '../../contract/driver/driver.js'
-import { LimitError } from '../../contract/errors/errors.js'
-import { CEILINGS } from '../../contract/settings/ceilings.js'
-import { ackWithoutResult, ackWithResult, isAwaited } from '../claim/ack-with.js'
-import { ACK } from '../claim/commands.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { PartClaim } from '../claim/part-claim.js'
-import { weigh } from '../store/stored-result.js'
+import type { Claim } from '../../contract/driver/driver.ts'
+import { LimitError } from '../../contract/errors/errors.ts'
+import { CEILINGS } from '../../contract/settings/ceilings.ts'
+import { ackWithoutResult, ackWithResult, isAwaited } from '../claim/ack-with.ts'
+import { ACK } from '../claim/commands.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { PartClaim } from '../claim/part-claim.ts'
+import { weigh } from '../store/stored-result.ts'
 
 const WANTED = { isWanted: true }
 

@@ -2,7 +2,7 @@
  * Reads the private fields of a row through their getters. Without them, the rows of such a class would all look alike.
  */
 import { isDate } from 'node:util/types'
-import { PRIVATE_ACCESS } from '../step/payloads/fields.js'
+import { PRIVATE_ACCESS } from '../step/payloads/fields.ts'
 
 /** Leaves out objects other than dates and bytes, because they could lead back to the instance. */
 export function privateFieldsOf(instance: object): Record<string, unknown> {

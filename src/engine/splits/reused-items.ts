@@ -3,7 +3,7 @@
  *
  * From then on each part gets a copy. Other splits pay for no copies, and keep the identity of their items.
  */
-import { hasSameFields, isPlain } from '../step/payloads/fields.js'
+import { hasSameFields, isPlain } from '../step/payloads/fields.ts'
 
 /** Watches the items of one call of a split. */
 export class ReusedItems {

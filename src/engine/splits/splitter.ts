@@ -1,15 +1,15 @@
 /**
  * Reads the items of one call of a split's function, as fast as the downstream operators take the parts.
  */
-import type { Clock } from '../../contract/runtime/clock.js'
-import { isThenable } from '../async/thenable.js'
-import type { TimeToLive } from '../claim/time-to-live.js'
-import type { DeliveryHandle } from '../delivery/delivery.js'
-import type { LaneTimer } from '../observe/meter.js'
-import type { SplitTurns } from '../source/split-turns.js'
-import type { TimeLimit } from '../step/time-limit.js'
-import type { ItemReader } from './items.js'
-import type { Parts } from './parts.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { isThenable } from '../async/thenable.ts'
+import type { TimeToLive } from '../claim/time-to-live.ts'
+import type { DeliveryHandle } from '../delivery/delivery.ts'
+import type { LaneTimer } from '../observe/meter.ts'
+import type { SplitTurns } from '../source/split-turns.ts'
+import type { TimeLimit } from '../step/time-limit.ts'
+import type { ItemReader } from './items.ts'
+import type { Parts } from './parts.ts'
 
 /** Parts that never wait would keep the renewal of their lease from leaving the process. */
 const MAX_BUSY_MS = 5

@@ -3,8 +3,8 @@
  * holds a `Date`.
  */
 import { isAnyArrayBuffer, isDate, isMap, isNativeError, isSet } from 'node:util/types'
-import { asBuffer } from '../../contract/codecs/codec.js'
-import { privateFieldsOf } from './private-fields.js'
+import { asBuffer } from '../../contract/codecs/codec.ts'
+import { privateFieldsOf } from './private-fields.ts'
 
 /** Deeper levels are left out. That also ends an item that makes new objects at each read. */
 const MAX_DEPTH = 100

@@ -13,7 +13,7 @@
  * In an outage no call overtakes the suspects, so their message fails. A resumable split may have finished all later parts in earlier
  * attempts, so its cursor keeps the indexes of the overtaken ones.
  */
-import type { PartCall, PartFailure } from '../claim/part-claim.js'
+import type { PartCall, PartFailure } from '../claim/part-claim.ts'
 
 /** If a service fails one call in ten at random, one good part in 100,000 fails so often. */
 const MAX_FAILURES = 5

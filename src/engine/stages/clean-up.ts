@@ -2,12 +2,12 @@
  * Runs a user's `cleanUp`. Its failure changes nothing about the message, whose work has ended.
  */
 
-import { HandlerTimeoutError } from '../../contract/errors/errors.js'
-import { isolate } from '../../contract/runtime/background.js'
-import type { GiveUp } from '../claim/handlers.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import { Listener } from '../claim/listener.js'
-import { allOf, hasPromises } from '../step/results.js'
+import { HandlerTimeoutError } from '../../contract/errors/errors.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import type { GiveUp } from '../claim/handlers.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { Listener } from '../claim/listener.ts'
+import { allOf, hasPromises } from '../step/results.ts'
 
 /**
  * Never rejects. A stop waits for the clean-up as for a handler of `held`. After `timeoutMs` and the grace, the worker warns.

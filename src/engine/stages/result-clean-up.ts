@@ -2,9 +2,9 @@
  * Cleans up the results of stages when nothing can use them any more: their claim has ended, and so has all user code that works on it.
  */
 
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { DeliveryHandle } from '../delivery/delivery.js'
-import { runCleanUp } from './clean-up.js'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { DeliveryHandle } from '../delivery/delivery.ts'
+import { runCleanUp } from './clean-up.ts'
 
 type Task = (owner: HeldClaim) => Promise<void>
 

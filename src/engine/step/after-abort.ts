@@ -2,10 +2,10 @@
  * Decides what the work of a handler counts for once its signal has aborted: the option `afterAbort`.
  */
 
-import type { AfterAbortOption } from '../../contract/api/handler.js'
-import { MessageCancelledError } from '../../contract/errors/errors.js'
-import { wantsReport } from '../../contract/reserved/names.js'
-import type { Deliveries, DeliveryHandle } from '../delivery/delivery.js'
+import type { AfterAbortOption } from '../../contract/api/handler.ts'
+import { MessageCancelledError } from '../../contract/errors/errors.ts'
+import { wantsReport } from '../../contract/reserved/names.ts'
+import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 
 /** The deliveries that user code has passed to `batchSignal`. */
 export const withBatchSignal = new WeakSet<object>()

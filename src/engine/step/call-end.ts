@@ -3,10 +3,10 @@
  * its own conclusion.
  */
 
-import { isBatchError } from '../../contract/errors/batch-error.js'
-import { cooldownMsOf } from '../../contract/errors/cooldown.js'
-import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
-import { isMemberErrors, MemberErrors } from '../recovery/batches/member-errors.js'
+import { isBatchError } from '../../contract/errors/batch-error.ts'
+import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
+import { isMemberErrors, MemberErrors } from '../recovery/batches/member-errors.ts'
 
 /**
  * - `'postponed'`: the function has put its message back without using an attempt, as polling does.

@@ -1,13 +1,13 @@
 /**
  * Tells the report, `outlastOutages` and the observers of a step when each call for one value begins, and how it ends.
  */
-import type { Deliveries } from '../delivery/delivery.js'
-import type { LaneTimer } from '../observe/meter.js'
-import { noteCallStart } from '../recovery/outages/call-start.js'
-import { CANCELLED, type CallEnd, endOfCall } from './call-end.js'
-import { countCall } from './counted-call.js'
-import type { Step } from './step.js'
-import type { TimeLimit } from './time-limit.js'
+import type { Deliveries } from '../delivery/delivery.ts'
+import type { LaneTimer } from '../observe/meter.ts'
+import { noteCallStart } from '../recovery/outages/call-start.ts'
+import { CANCELLED, type CallEnd, endOfCall } from './call-end.ts'
+import { countCall } from './counted-call.ts'
+import type { Step } from './step.ts'
+import type { TimeLimit } from './time-limit.ts'
 
 export class CallWatch {
   /** How many calls have begun. */

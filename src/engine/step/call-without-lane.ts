@@ -5,8 +5,8 @@
  * A stop releases the message of such a call at once, which aborts the call. But the message may be settled already,
  * and then never comes again. So the call counts as work, for which a stop waits, until it ends or its signal aborts.
  */
-import type { HeldClaim } from '../claim/held-claim.js'
-import { Listener } from '../claim/listener.js'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import { Listener } from '../claim/listener.ts'
 
 export class CallWithoutLane {
   #hasEnded = false

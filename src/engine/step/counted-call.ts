@@ -2,13 +2,13 @@
  * Tells the meter of a step how one call has ended. A step has a meter while its sink makes reports.
  */
 
-import { cooldownMsOf } from '../../contract/errors/cooldown.js'
-import { indexesOf } from '../claim/place.js'
-import type { Deliveries } from '../delivery/delivery.js'
-import type { LaneTimer } from '../observe/meter.js'
-import { Visits } from '../observe/visits.js'
-import type { CallEnd } from './call-end.js'
-import type { TimeLimit } from './time-limit.js'
+import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
+import { indexesOf } from '../claim/place.ts'
+import type { Deliveries } from '../delivery/delivery.ts'
+import type { LaneTimer } from '../observe/meter.ts'
+import { Visits } from '../observe/visits.ts'
+import type { CallEnd } from './call-end.ts'
+import type { TimeLimit } from './time-limit.ts'
 
 /** Returns the function to run at the end of the call. `isRepeat`: the lane has called these members before. */
 export function countCall(

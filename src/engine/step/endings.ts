@@ -1,11 +1,11 @@
 /**
  * Ends the deliveries of one value, unless their function has done so, and reports how each has ended.
  */
-import type { SettledAs } from '../../contract/monitoring/events.js'
-import { SETTLED } from '../claim/commands.js'
-import type { AnyDelivery, Deliveries } from '../delivery/delivery.js'
-import { fail, requeueRefused, type Settle } from '../delivery/failure/settle.js'
-import type { Inputs } from './payloads/inputs.js'
+import type { SettledAs } from '../../contract/monitoring/events.ts'
+import { SETTLED } from '../claim/commands.ts'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
+import { fail, requeueRefused, type Settle } from '../delivery/failure/settle.ts'
+import type { Inputs } from './payloads/inputs.ts'
 
 /** How a delivery has ended, and what its handler returned or threw. */
 export type End<R> = [delivery: AnyDelivery, as: SettledAs, value: R | undefined, error: unknown]

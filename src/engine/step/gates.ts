@@ -1,8 +1,8 @@
 /**
  * The waits before a call. `Calls.attempt` asks the gates in this order, and begins anew after each wait.
  */
-import type { Deliveries } from '../delivery/delivery.js'
-import type { Step } from './step.js'
+import type { Deliveries } from '../delivery/delivery.ts'
+import type { Step } from './step.ts'
 
 /** The work that wants to call its function. */
 interface Caller {

@@ -2,10 +2,10 @@
  * Keeps a lane for the work on one value, until that work ends or the engine gives it up. `../claim/handlers.ts` lists the reasons for that.
  */
 
-import type { GiveUp, Why } from '../claim/handlers.js'
-import { Listener } from '../claim/listener.js'
-import type { TimeLimit } from './time-limit.js'
-import type { Work } from './work.js'
+import type { GiveUp, Why } from '../claim/handlers.ts'
+import { Listener } from '../claim/listener.ts'
+import type { TimeLimit } from './time-limit.ts'
+import type { Work } from './work.ts'
 
 export class LaneStay {
   isGivenUp = false

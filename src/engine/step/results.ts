@@ -3,9 +3,9 @@
  */
 import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
-import type { HandlerResult } from '../../contract/api/handler.js'
-import { isThenable } from '../async/thenable.js'
-import { isError } from './returned-errors.js'
+import type { HandlerResult } from '../../contract/api/handler.ts'
+import { isThenable } from '../async/thenable.ts'
+import { isError } from './returned-errors.ts'
 
 export type AnyIterator<R> = AsyncIterator<R> | Iterator<R, unknown, undefined>
 export type Stream<R> = Observable<R> | AnyIterator<R>

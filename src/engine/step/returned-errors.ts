@@ -3,7 +3,7 @@
  * pass a caught error on to a fallback.
  */
 import { isNativeError, isProxy } from 'node:util/types'
-import type { Deliveries } from '../delivery/delivery.js'
+import type { Deliveries } from '../delivery/delivery.ts'
 
 /** A `DOMException` is not a native error, and a proxy may throw at `instanceof`. */
 export function isError(value: unknown): value is Error {

@@ -2,15 +2,15 @@
  * A step of a running pipeline: the state that all its calls share.
  */
 
-import { RecentMap } from '../async/recent-map.js'
-import type { Deliveries } from '../delivery/delivery.js'
-import type { Outcomes } from '../observe/outcomes.js'
-import { FailedBatches } from '../recovery/batches/failed-batches.js'
-import { StepCooldowns } from '../recovery/cooldowns/step-cooldowns.js'
-import type { Streaks } from '../recovery/cooldowns/streaks.js'
-import { InterruptedRetries } from '../recovery/interrupted-retries.js'
-import type { StepSite } from '../recovery/outages/outages.js'
-import type { CallEnd } from './call-end.js'
+import { RecentMap } from '../async/recent-map.ts'
+import type { Deliveries } from '../delivery/delivery.ts'
+import type { Outcomes } from '../observe/outcomes.ts'
+import { FailedBatches } from '../recovery/batches/failed-batches.ts'
+import { StepCooldowns } from '../recovery/cooldowns/step-cooldowns.ts'
+import type { Streaks } from '../recovery/cooldowns/streaks.ts'
+import { InterruptedRetries } from '../recovery/interrupted-retries.ts'
+import type { StepSite } from '../recovery/outages/outages.ts'
+import type { CallEnd } from './call-end.ts'
 
 export interface CallObserver {
   /** Returns the function to run at the end of the call. */

@@ -1,13 +1,13 @@
-import { cooldownMsOf } from '../../contract/errors/cooldown.js'
-import { HandlerTimeoutError } from '../../contract/errors/errors.js'
-import { isolate } from '../../contract/runtime/background.js'
-import type { Timer } from '../../contract/runtime/clock.js'
-import { LazySignal } from '../async/lazy-signal.js'
-import type { RecentMap } from '../async/recent-map.js'
-import type { HeldClaim } from '../claim/held-claim.js'
-import type { Lease } from '../claim/lease.js'
-import { pathOf } from '../claim/place.js'
-import type { Deliveries, DeliveryHandle } from '../delivery/delivery.js'
+import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
+import { HandlerTimeoutError } from '../../contract/errors/errors.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import type { Timer } from '../../contract/runtime/clock.ts'
+import { LazySignal } from '../async/lazy-signal.ts'
+import type { RecentMap } from '../async/recent-map.ts'
+import type { HeldClaim } from '../claim/held-claim.ts'
+import type { Lease } from '../claim/lease.ts'
+import { pathOf } from '../claim/place.ts'
+import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 
 /** While a consumer runs, its own timers keep the process alive. After its stop, the limit of a hung handler must not. */
 const UNREF = { unref: true }

@@ -5,12 +5,12 @@
  * own messages.
  */
 
-import type { HandlerRun } from '../../contract/api/middleware.js'
-import { MiddlewareError } from '../../contract/errors/errors.js'
-import { isolate } from '../../contract/runtime/background.js'
-import { around } from '../async/around.js'
-import type { Deliveries, DeliveryHandle } from '../delivery/delivery.js'
-import type { Hook, Hooks } from '../store/hooks.js'
+import type { HandlerRun } from '../../contract/api/middleware.ts'
+import { MiddlewareError } from '../../contract/errors/errors.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import { around } from '../async/around.ts'
+import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
+import type { Hook, Hooks } from '../store/hooks.ts'
 
 const REPEAT_ADVICE = ' (to run a handler again, use retryInPlace)'
 

@@ -1,10 +1,10 @@
-import type { Entry } from '../../contract/api/queue.js'
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { LimitError } from '../../contract/errors/errors.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import { dateNow, withDelay } from '../../contract/validation/run-at.js'
-import { prepare } from './messages.js'
-import type { OpenQueue } from './open-queue.js'
+import type { Entry } from '../../contract/api/queue.ts'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { LimitError } from '../../contract/errors/errors.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import { dateNow, withDelay } from '../../contract/validation/run-at.ts'
+import { prepare } from './messages.ts'
+import type { OpenQueue } from './open-queue.ts'
 
 /**
  * Prepares the entries of a batch, and throws as soon as they are more than the store takes. Otherwise a batch that is far too large

@@ -8,12 +8,12 @@
  * A *search* for one key's messages may take seconds. `overtaking.ts` decides which later calls start meanwhile.
  */
 
-import { BackendUnavailableError } from '../../contract/errors/errors.js'
-import { Fifo } from '../async/fifo.js'
-import type { AnyQueue } from './open-queue.js'
-import { OrderedCalls } from './ordered-calls.js'
-import { ANY_KEY, Overtaking, type Subject } from './overtaking.js'
-import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.js'
+import { BackendUnavailableError } from '../../contract/errors/errors.ts'
+import { Fifo } from '../async/fifo.ts'
+import type { AnyQueue } from './open-queue.ts'
+import { OrderedCalls } from './ordered-calls.ts'
+import { ANY_KEY, Overtaking, type Subject } from './overtaking.ts'
+import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.ts'
 
 export interface Conditions {
   /** An abort ends the wait for the settings, and the tries of a call that has started. */

@@ -2,8 +2,8 @@
  * Closes queues together: those of a backend, or the groups of a topic. All consumers stop before any queue closes, because a
  * handler that may finish can use each of them.
  */
-import type { Backend } from '../../contract/driver/driver.js'
-import { WeakList } from './weak-list.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { WeakList } from './weak-list.ts'
 
 /** Other copies of Millrace call this too, so it must never change. */
 export interface Closable {

@@ -4,15 +4,15 @@
  * Middleware changes only headers. So each way to store encodes its payloads as it does without middleware, and adds the headers.
  */
 
-import type { Enqueued, Entry } from '../../contract/api/entry.js'
-import type { EnqueueCall } from '../../contract/api/middleware.js'
-import { Encoded, json } from '../../contract/codecs/codec.js'
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { MiddlewareError } from '../../contract/errors/errors.js'
-import { isolate } from '../../contract/runtime/background.js'
-import { headers as headersRule } from '../../contract/validation/check-options.js'
-import { around } from '../async/around.js'
-import type { Hook, HookedQueue } from './hooks.js'
+import type { Enqueued, Entry } from '../../contract/api/entry.ts'
+import type { EnqueueCall } from '../../contract/api/middleware.ts'
+import { Encoded, json } from '../../contract/codecs/codec.ts'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { MiddlewareError } from '../../contract/errors/errors.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import { headers as headersRule } from '../../contract/validation/check-options.ts'
+import { around } from '../async/around.ts'
+import type { Hook, HookedQueue } from './hooks.ts'
 
 type Entries = readonly Entry<unknown>[]
 type Call = Pick<EnqueueCall, 'entries' | 'cause'>

@@ -8,11 +8,11 @@
  * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
  */
 import { of } from 'rxjs'
-import type { Delivery } from '../../contract/api/delivery.js'
-import type { Concurrency } from '../../contract/api/handler.js'
-import type { Middleware } from '../../contract/api/middleware.js'
-import type { ServerAddress } from '../../contract/driver/driver.js'
-import type { Warnings } from '../observe/warnings.js'
+import type { Delivery } from '../../contract/api/delivery.ts'
+import type { Concurrency } from '../../contract/api/handler.ts'
+import type { Middleware } from '../../contract/api/middleware.ts'
+import type { ServerAddress } from '../../contract/driver/driver.ts'
+import type { Warnings } from '../observe/warnings.ts'
 
 export interface Hook<K extends keyof Middleware> {
   /** For error messages. */

@@ -6,8 +6,8 @@
  * While the changes flow, each is sent at once. Its token names the change before it, so that the store does not let it
  * overtake one that was lost. While they are stalled, only the first is tried. After its answer all others are sent again.
  */
-import { waitAtMost } from '../../contract/runtime/clock.js'
-import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.js'
+import { waitAtMost } from '../../contract/runtime/clock.ts'
+import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.ts'
 
 /** The changes that have not ended, as a list that is linked in both directions. */
 export class OrderedCalls {

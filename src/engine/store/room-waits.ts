@@ -4,9 +4,9 @@
  * The calls of one key run one at a time, because a later call could find the room that an earlier one has just missed. A full key
  * blocks no other. While the whole queue is full, the keys take turns too, so one call polls however many wait.
  */
-import type { Clock } from '../../contract/runtime/clock.js'
-import { cancelled, onAbort } from '../async/signals.js'
-import { isTransientRefusal, LONGEST_PAUSE_MS, pause, retryWhileFull } from './room.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { cancelled, onAbort } from '../async/signals.ts'
+import { isTransientRefusal, LONGEST_PAUSE_MS, pause, retryWhileFull } from './room.ts'
 
 const WHOLE_QUEUE = Symbol('the whole queue')
 

@@ -4,11 +4,11 @@
  * No store sends a hint when it has room again, so the call polls. It holds nothing in the store meanwhile.
  */
 
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { describeFullQueue, QueueFullError } from '../../contract/errors/errors.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import { onAbort } from '../async/signals.js'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { describeFullQueue, QueueFullError } from '../../contract/errors/errors.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import { onAbort } from '../async/signals.ts'
 
 const FIRST_PAUSE_MS = 5
 export const LONGEST_PAUSE_MS = 500

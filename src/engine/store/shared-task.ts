@@ -2,7 +2,7 @@
  * A task that runs once for all its callers. When the last caller has gone the task aborts, because in an outage its repeats would
  * keep the process alive. After an abort or a failure, the next caller starts it anew.
  */
-import { onAbort } from '../async/signals.js'
+import { onAbort } from '../async/signals.ts'
 
 interface Run {
   readonly done: Promise<void>

@@ -5,9 +5,9 @@
  * the timer is set only for calls that outlast their tick. When it fires, they get timers of their own.
  */
 
-import { inBackground } from '../../contract/runtime/background.js'
-import { Alarm, type Clock } from '../../contract/runtime/clock.js'
-import type { StoreCall } from './store-call.js'
+import { inBackground } from '../../contract/runtime/background.ts'
+import { Alarm, type Clock } from '../../contract/runtime/clock.ts'
+import type { StoreCall } from './store-call.ts'
 
 type Timed = Pick<StoreCall<unknown>, 'dueAt' | 'timerIndex' | 'onDue' | 'setOwnTimer'>
 

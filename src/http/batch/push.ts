@@ -2,16 +2,16 @@
  * Stores all messages of a batch, or none. The queue does not say which payload it has refused, so this file finds that one.
  */
 
-import type { Enqueued, Entry } from '../../contract/api/queue.js'
-import { LimitError, PayloadError, QueueFullError, SchemaError } from '../../contract/errors/errors.js'
-import type { OpenQueue } from '../../engine/store/open-queue.js'
-import { isTransientRefusal } from '../../engine/store/room.js'
-import { enqueue } from '../../queue/enqueue.js'
-import { Topic } from '../../topic.js'
-import { Refusal } from '../errors.js'
-import type { Context } from '../http-call.js'
-import type { Batch } from '../input/arguments.js'
-import { checkPush, entryOf, type Push } from '../push.js'
+import type { Enqueued, Entry } from '../../contract/api/queue.ts'
+import { LimitError, PayloadError, QueueFullError, SchemaError } from '../../contract/errors/errors.ts'
+import type { OpenQueue } from '../../engine/store/open-queue.ts'
+import { isTransientRefusal } from '../../engine/store/room.ts'
+import { enqueue } from '../../queue/enqueue.ts'
+import { Topic } from '../../topic.ts'
+import { Refusal } from '../errors.ts'
+import type { Context } from '../http-call.ts'
+import type { Batch } from '../input/arguments.ts'
+import { checkPush, entryOf, type Push } from '../push.ts'
 
 export async function pushBatch(context: Context, batch: Batch<Push>): Promise<undefined> {
   const { open, httpCall } = context

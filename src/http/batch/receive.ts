@@ -5,14 +5,14 @@
  * of them, and release nearly all.
  */
 
-import { stringify } from '../../contract/codecs/codec.js'
-import type { Claim } from '../../contract/driver/driver.js'
-import { consumerOptions } from '../../engine/claim/context.js'
-import { Consumer } from '../../engine/source/consumer.js'
-import { isSuspect } from '../../engine/source/quarantine.js'
-import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from '../claims.js'
-import type { Context } from '../http-call.js'
-import { showDelivery } from '../wire.js'
+import { stringify } from '../../contract/codecs/codec.ts'
+import type { Claim } from '../../contract/driver/driver.ts'
+import { consumerOptions } from '../../engine/claim/context.ts'
+import { Consumer } from '../../engine/source/consumer.ts'
+import { isSuspect } from '../../engine/source/quarantine.ts'
+import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from '../claims.ts'
+import type { Context } from '../http-call.ts'
+import { showDelivery } from '../wire.ts'
 
 /** After this time a batch takes no more messages, because no server renews the leases of its first ones. */
 const FILL_MS = 1_000

@@ -3,10 +3,10 @@
  * settlements of one tick as one store call.
  */
 import { abortable } from 'abort-controller-x'
-import { requireClaimed } from '../claims.js'
-import { reportError } from '../errors.js'
-import type { Context } from '../http-call.js'
-import type { Batch } from '../input/arguments.js'
+import { requireClaimed } from '../claims.ts'
+import { reportError } from '../errors.ts'
+import type { Context } from '../http-call.ts'
+import type { Batch } from '../input/arguments.ts'
 
 type Run<Args> = (context: Context, args: Args) => Promise<object | undefined>
 

@@ -14,16 +14,16 @@
  *   documents.ts     compresses an answer, and tags it
  */
 
-import { boolean, callable, checkOptions, type Rules, record } from '../../contract/validation/check-options.js'
-import * as rules from '../../contract/validation/known-options.js'
-import { refuseOptions } from '../../contract/validation/refuse-options.js'
-import { LIMIT_RULES } from '../gateway.js'
-import { FetchTransport } from '../transport/fetch.js'
-import { listenerOf } from '../transport/node.js'
-import { Dispatcher } from './dispatcher.js'
-import { hostsRule } from './guards.js'
-import { basePathRule } from './mount-path.js'
-import type { Dashboard, DashboardOptions } from './options.js'
+import { boolean, callable, checkOptions, type Rules, record } from '../../contract/validation/check-options.ts'
+import * as rules from '../../contract/validation/known-options.ts'
+import { refuseOptions } from '../../contract/validation/refuse-options.ts'
+import { LIMIT_RULES } from '../gateway.ts'
+import { FetchTransport } from '../transport/fetch.ts'
+import { listenerOf } from '../transport/node.ts'
+import { Dispatcher } from './dispatcher.ts'
+import { hostsRule } from './guards.ts'
+import { basePathRule } from './mount-path.ts'
+import type { Dashboard, DashboardOptions } from './options.ts'
 
 const RULES = {
   backend: rules.backend,

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import type { HttpCall } from '../http-call.js'
+import type { HttpCall } from '../http-call.ts'
 
 /** A smaller body fits into one packet. */
 const MIN_COMPRESSED_BYTES = 1_400

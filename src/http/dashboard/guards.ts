@@ -3,10 +3,10 @@
  * cannot tell the operator from a page that the operator visits.
  */
 import { isIP } from 'node:net'
-import { describeValue, InvalidOptionError } from '../../contract/errors/errors.js'
-import type { Rule } from '../../contract/validation/check-options.js'
-import { Refusal } from '../errors.js'
-import type { Head } from '../transport/transport.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
+import type { Rule } from '../../contract/validation/check-options.ts'
+import { Refusal } from '../errors.ts'
+import type { Head } from '../transport/transport.ts'
 
 /**
  * Three usual headers are left out. `Strict-Transport-Security` and `Origin-Agent-Cluster` bind the whole host, which belongs to

@@ -1,9 +1,9 @@
 /**
  * Finds the path of a request below the dashboard. Some frameworks take the path of the mount off, and others leave it on.
  */
-import { describeValue, InvalidOptionError } from '../../contract/errors/errors.js'
-import type { Rule } from '../../contract/validation/check-options.js'
-import { Refusal } from '../errors.js'
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
+import type { Rule } from '../../contract/validation/check-options.ts'
+import { Refusal } from '../errors.ts'
 
 export interface Location {
   /** The whole URL, as the client has sent it. */

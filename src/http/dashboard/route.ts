@@ -3,14 +3,14 @@
  * origin, `authorize`, `readOnly`, and its arguments.
  */
 
-import type { Backend } from '../../contract/driver/driver.js'
-import type { SharedByKey } from '../../engine/async/shared-by-key.js'
-import type { Queue } from '../../queue.js'
-import type { Workflow } from '../../workflow/index.js'
-import type { HttpCall } from '../http-call.js'
-import type { Signature } from '../input/arguments.js'
-import type { Monitor } from './monitor/monitor.js'
-import type { DashboardAction, OperatingAction } from './options.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import type { SharedByKey } from '../../engine/async/shared-by-key.ts'
+import type { Queue } from '../../queue.ts'
+import type { Workflow } from '../../workflow/index.ts'
+import type { HttpCall } from '../http-call.ts'
+import type { Signature } from '../input/arguments.ts'
+import type { Monitor } from './monitor/monitor.ts'
+import type { DashboardAction, OperatingAction } from './options.ts'
 
 export interface Route extends Signature {
   /** Below `basePath`. Its one parameter is `:name`, as in `/queues/:name/pause`. */

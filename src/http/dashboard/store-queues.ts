@@ -4,18 +4,18 @@
  *
  * Only `push`, `receive` and `stream` create a queue, because a producer or a worker may be the first to start.
  */
-import { json } from '../../contract/codecs/codec.js'
-import type { Backend, QueueDriver } from '../../contract/driver/driver.js'
-import { ClosedError, describeValue } from '../../contract/errors/errors.js'
-import { holdsRecords, isTopic, partsOfTopic, topicOf, topicQueue } from '../../contract/reserved/names.js'
-import { name as nameRule } from '../../contract/validation/check-options.js'
-import { anyCodec, exists, onDriver } from '../../diagnosis/open.js'
-import { Queue } from '../../queue.js'
-import { Topic } from '../../topic.js'
-import { Refusal } from '../errors.js'
-import type { HttpCall } from '../http-call.js'
-import { insideOf } from '../queues.js'
-import type { DashboardAction, DashboardOptions } from './options.js'
+import { json } from '../../contract/codecs/codec.ts'
+import type { Backend, QueueDriver } from '../../contract/driver/driver.ts'
+import { ClosedError, describeValue } from '../../contract/errors/errors.ts'
+import { holdsRecords, isTopic, partsOfTopic, topicOf, topicQueue } from '../../contract/reserved/names.ts'
+import { name as nameRule } from '../../contract/validation/check-options.ts'
+import { anyCodec, exists, onDriver } from '../../diagnosis/open.ts'
+import { Queue } from '../../queue.ts'
+import { Topic } from '../../topic.ts'
+import { Refusal } from '../errors.ts'
+import type { HttpCall } from '../http-call.ts'
+import { insideOf } from '../queues.ts'
+import type { DashboardAction, DashboardOptions } from './options.ts'
 
 /** A queue, a topic or a group in one spelling, however the request names it. */
 export interface Target {

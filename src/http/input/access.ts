@@ -3,8 +3,8 @@
  */
 import { TrieRouter } from 'hono/router/trie-router'
 import { getPathNoStrict, tryDecodeURIComponent } from 'hono/utils/url'
-import { Refusal } from '../errors.js'
-import type { HttpCall } from '../http-call.js'
+import { Refusal } from '../errors.ts'
+import type { HttpCall } from '../http-call.ts'
 
 /** How long a browser may remember the answer to its preflight. */
 const PREFLIGHT_SECONDS = '7200'

@@ -2,10 +2,10 @@
  * Splits the JSON body of a request into its members, without rounding their numbers.
  */
 
-import { Scanner } from '../../contract/codecs/exact-json.js'
-import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.js'
-import { describeValue } from '../../contract/errors/errors.js'
-import { Refusal } from '../errors.js'
+import { Scanner } from '../../contract/codecs/exact-json.ts'
+import { adviceOn, MISTAKES, type Mistake } from '../../contract/codecs/json-syntax-errors.ts'
+import { describeValue } from '../../contract/errors/errors.ts'
+import { Refusal } from '../errors.ts'
 
 const BODY_MISTAKES: readonly Mistake[] = [
   [/^[^{"]*=/, 'It looks like a form'],

@@ -1,10 +1,10 @@
 /**
  * A body that the application's own parser has read before us, as `express.json()` does. It has left a value, and no text.
  */
-import { asBuffer, Encoded, stringify } from '../../contract/codecs/codec.js'
-import { describeValue, PayloadError } from '../../contract/errors/errors.js'
-import { Refusal } from '../errors.js'
-import type { Transport } from '../transport/transport.js'
+import { asBuffer, Encoded, stringify } from '../../contract/codecs/codec.ts'
+import { describeValue, PayloadError } from '../../contract/errors/errors.ts'
+import { Refusal } from '../errors.ts'
+import type { Transport } from '../transport/transport.ts'
 
 /** A `number` keeps each literal of so many digits. */
 const EXACT_DIGITS = 15

@@ -3,7 +3,7 @@
  * A `Response` gives no later sign, although the server may still hold the chunk in its own buffer.
  */
 import type { UnderlyingDefaultSource } from 'node:stream/web'
-import type { Head, HeaderValues, Transport } from './transport.js'
+import type { Head, HeaderValues, Transport } from './transport.ts'
 
 /** The server takes a chunk whole, however slow its client is. So a large body goes out in parts of this size. */
 const CHUNK_BYTES = 65_536

@@ -6,10 +6,10 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
-import { refuseOptions } from '../../contract/validation/refuse-options.js'
-import { rawAnswerTo, reportError } from '../errors.js'
-import type { HttpOptions, HttpServer } from '../options.js'
-import { awaitingContinue, type Listener } from './node.js'
+import { refuseOptions } from '../../contract/validation/refuse-options.ts'
+import { rawAnswerTo, reportError } from '../errors.ts'
+import type { HttpOptions, HttpServer } from '../options.ts'
+import { awaitingContinue, type Listener } from './node.ts'
 
 /** A proxy must close first, or it sends a request into a closing connection. Google's load balancer waits 600 s. */
 const KEEP_ALIVE_MS = 620_000

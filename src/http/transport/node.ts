@@ -5,8 +5,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { getRequestListener } from '@hono/node-server'
 import { RESPONSE_ALREADY_SENT } from '@hono/node-server/utils/response'
-import { SMALL_BYTES } from '../budget.js'
-import type { Head, HeaderValues, Transport } from './transport.js'
+import { SMALL_BYTES } from '../budget.ts'
+import type { Head, HeaderValues, Transport } from './transport.ts'
 
 export type Listener = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 

@@ -5,10 +5,10 @@
  * elsewhere. So each early flush is a probe. If it unblocks no message, the next one waits longer, up to `withinMs`.
  */
 
-import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.js'
-import { hasKeyQueues } from '../../contract/settings/settings-checks.js'
-import type { HeldClaim } from '../../engine/claim/held-claim.js'
-import { areEnding, areExhausted, type Claimant } from '../../engine/source/throttles.js'
+import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'
+import { hasKeyQueues } from '../../contract/settings/settings-checks.ts'
+import type { HeldClaim } from '../../engine/claim/held-claim.ts'
+import { areEnding, areExhausted, type Claimant } from '../../engine/source/throttles.ts'
 
 const FIRST_PAUSE_MS = 20
 const GROWTH = 4

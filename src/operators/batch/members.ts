@@ -2,14 +2,14 @@
  * Finds the key and the size of a delivery for `batch`.
  */
 
-import type { Delivery } from '../../contract/api/delivery.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import { isolate } from '../../contract/runtime/background.js'
-import { callSync } from '../../contract/validation/operator-arguments.js'
-import { isThenable } from '../../engine/async/thenable.js'
-import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
-import { weigh } from '../../engine/store/stored-result.js'
-import { comparable } from '../keys/key.js'
+import type { Delivery } from '../../contract/api/delivery.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import { isolate } from '../../contract/runtime/background.ts'
+import { callSync } from '../../contract/validation/operator-arguments.ts'
+import { isThenable } from '../../engine/async/thenable.ts'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.ts'
+import { weigh } from '../../engine/store/stored-result.ts'
+import { comparable } from '../keys/key.ts'
 
 export interface Measures<T> {
   readonly by: ((delivery: Delivery<T>) => unknown) | undefined

@@ -2,10 +2,10 @@
  * One subscription of `bulkhead`. It promises no order, so one message's release or retry changes nothing for the others.
  */
 
-import type { BaseFlow } from '../../engine/border/flow.js'
-import { type Bounds, LookAhead } from '../../engine/lanes/shares/look-ahead.js'
-import type { Scope } from '../../engine/source/scope.js'
-import { KeyQueues, type Place, type QueuePlan } from './key-queues.js'
+import type { BaseFlow } from '../../engine/border/flow.ts'
+import { type Bounds, LookAhead } from '../../engine/lanes/shares/look-ahead.ts'
+import type { Scope } from '../../engine/source/scope.ts'
+import { KeyQueues, type Place, type QueuePlan } from './key-queues.ts'
 
 export class Bulkhead extends KeyQueues {
   readonly #lookAhead: LookAhead

@@ -9,14 +9,14 @@
  * keep a lane of a stage for long. `overtaking.ts` warns then.
  */
 
-import { Alarm, type Clock } from '../../contract/runtime/clock.js'
-import { callSync } from '../../contract/validation/operator-arguments.js'
-import type { AnyDelivery } from '../../engine/delivery/delivery.js'
-import { canAffordCrash } from '../../engine/lanes/prefetch.js'
-import { WaitingRoom } from '../../engine/lanes/waiting-room.js'
-import type { KeyOrder } from '../../engine/source/demand.js'
-import { comparable, type KeyFinder } from './key.js'
-import { Overtaking } from './overtaking.js'
+import { Alarm, type Clock } from '../../contract/runtime/clock.ts'
+import { callSync } from '../../contract/validation/operator-arguments.ts'
+import type { AnyDelivery } from '../../engine/delivery/delivery.ts'
+import { canAffordCrash } from '../../engine/lanes/prefetch.ts'
+import { WaitingRoom } from '../../engine/lanes/waiting-room.ts'
+import type { KeyOrder } from '../../engine/source/demand.ts'
+import { comparable, type KeyFinder } from './key.ts'
+import { Overtaking } from './overtaking.ts'
 
 /** Such a function has no timeout, so a call that hangs could block all keys for ever. With less, ordinary calls would lose their order. */
 const MAX_BLOCKING_MS = 1_000

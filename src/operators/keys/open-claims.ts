@@ -1,8 +1,8 @@
 /**
  * Knows the claims that are on their way to a `oneAtATime`. It is a throttle that admits everything.
  */
-import type { HeldClaim } from '../../engine/claim/held-claim.js'
-import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
+import type { HeldClaim } from '../../engine/claim/held-claim.ts'
+import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
 
 export class OpenClaims implements ClaimThrottle {
   readonly #answers = new Map<Claimant, PromiseWithResolvers<void>>()

@@ -3,9 +3,9 @@
  *
  * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
  */
-import { RecentMap } from '../../engine/async/recent-map.js'
-import type { HeldClaim } from '../../engine/claim/held-claim.js'
-import type { AnyDelivery } from '../../engine/delivery/delivery.js'
+import { RecentMap } from '../../engine/async/recent-map.ts'
+import type { HeldClaim } from '../../engine/claim/held-claim.ts'
+import type { AnyDelivery } from '../../engine/delivery/delivery.ts'
 
 /** Each arrival sets an index, and a full `RecentMap` is too slow for that. */
 const MAX_KEYS = 10_000

@@ -2,9 +2,9 @@
  * Estimates since when the next message of a source has waited, without claiming it. A queue delivers by arrival, so its next message is no
  * older than its last. Claims to look at would not help: a window of claimed messages would fill with bulk, and then reorder nothing.
  */
-import { claimedAtOf } from '../../contract/runtime/clock.js'
-import type { HeldClaim } from '../../engine/claim/held-claim.js'
-import { hasReturnedOften } from '../../engine/claim/repeats.js'
+import { claimedAtOf } from '../../contract/runtime/clock.ts'
+import type { HeldClaim } from '../../engine/claim/held-claim.ts'
+import { hasReturnedOften } from '../../engine/claim/repeats.ts'
 
 export class Age {
   #since: number | undefined

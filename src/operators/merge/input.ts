@@ -4,12 +4,12 @@
  * A claim loop sends one claim at a time, and asks for lanes between its claims. So a source would miss every lane that gets free
  * while its claim is on its way, whatever its weight. With `keepsTurns`, such a loop stays in line, and its lanes wait for it.
  */
-import type { Timer } from '../../contract/runtime/clock.js'
-import type { Reader } from '../../engine/async/reader.js'
-import type { HeldClaim } from '../../engine/claim/held-claim.js'
-import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
-import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.js'
-import { Age } from './age.js'
+import type { Timer } from '../../contract/runtime/clock.ts'
+import type { Reader } from '../../engine/async/reader.ts'
+import type { HeldClaim } from '../../engine/claim/held-claim.ts'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.ts'
+import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
+import { Age } from './age.ts'
 
 /** How long lanes wait for a source whose claim is on its way. A store that hangs must not hold up the other sources. */
 const MAX_ABSENCE_MS = 250

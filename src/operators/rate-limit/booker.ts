@@ -2,9 +2,9 @@
  * Sends the wishes of this process for one key of a shared limit, and says how long their callers wait. It asks only while a caller
  * waits, so an idle worker holds no share of the limit. The spent permits and a new cooldown travel with the next request.
  */
-import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/driver/bookings.js'
-import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.js'
-import type { Answer, LimitStore } from './limit-store.js'
+import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/driver/bookings.ts'
+import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.ts'
+import type { Answer, LimitStore } from './limit-store.ts'
 
 /** How soon a worker notices that an operator has ended a cooldown, or that room was given back. It must stay below `MAX_FULL_MS`. */
 const POLL_MS = 2_000

@@ -2,8 +2,8 @@
  * The quota of one key of a limit that holds in this process.
  */
 
-import type { Quota } from '../../engine/step/rates/rate-charges.js'
-import { RateWindow, type Terms, wake } from '../../engine/step/rates/rate-window.js'
+import type { Quota } from '../../engine/step/rates/rate-charges.ts'
+import { RateWindow, type Terms, wake } from '../../engine/step/rates/rate-window.ts'
 
 export class LocalQuota implements Quota {
   readonly passes: RateWindow

@@ -3,12 +3,12 @@
  *
  * No two clocks need to agree. A permit begins here as if the store had read its clock at the answer, and ends as if at the request.
  */
-import type { Wish } from '../../contract/driver/bookings.js'
-import type { Timer } from '../../contract/runtime/clock.js'
-import { msOf, type Terms } from '../../engine/step/rates/rate-window.js'
-import type { Booker } from './booker.js'
-import type { Answer, LimitStore } from './limit-store.js'
-import type { SharedValidity } from './shared-validity.js'
+import type { Wish } from '../../contract/driver/bookings.ts'
+import type { Timer } from '../../contract/runtime/clock.ts'
+import { msOf, type Terms } from '../../engine/step/rates/rate-window.ts'
+import type { Booker } from './booker.ts'
+import type { Answer, LimitStore } from './limit-store.ts'
+import type { SharedValidity } from './shared-validity.ts'
 
 /** The store gives out no later permits, because a worker that has one does not hear of a new cooldown. */
 const WITHIN_MS = 50

@@ -4,12 +4,12 @@
  * A value needs a turn to pass the operator. Turns only set the pace, so they may be booked ahead and used late. A call needs a permit,
  * which is booked just in time and ends soon. So a frozen or dead worker can neither exceed the limit nor block it.
  */
-import type { Wish } from '../../contract/driver/bookings.js'
-import type { Quota } from '../../engine/step/rates/rate-charges.js'
-import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/step/rates/rate-window.js'
-import { Booker } from './booker.js'
-import type { LimitStore } from './limit-store.js'
-import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.js'
+import type { Wish } from '../../contract/driver/bookings.ts'
+import type { Quota } from '../../engine/step/rates/rate-charges.ts'
+import { burstMsOf, msOf, type RateGate, type Terms, wake } from '../../engine/step/rates/rate-window.ts'
+import { Booker } from './booker.ts'
+import type { LimitStore } from './limit-store.ts'
+import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.ts'
 
 /** The store gives out no later turns, because those of a worker that stops are lost. */
 const TURN_WITHIN_MS = 2_000

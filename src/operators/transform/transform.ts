@@ -3,16 +3,16 @@
  */
 
 import type { Observable } from 'rxjs'
-import type { Delivery } from '../../contract/api/delivery.js'
-import { PipelineError } from '../../contract/errors/errors.js'
-import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.js'
-import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/border/flow.js'
-import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/delivery/delivery.js'
-import type { Policies } from '../../engine/delivery/failure/policies.js'
-import type { Scope } from '../../engine/source/scope.js'
-import { type Apply, type Compute, LoneStep } from '../../engine/stages/lone-call.js'
-import { InputOrder } from '../keys/input-order.js'
-import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.js'
+import type { Delivery } from '../../contract/api/delivery.ts'
+import { PipelineError } from '../../contract/errors/errors.ts'
+import { DONE, eachOf, type Reader, type Result, type StandingOrder } from '../../engine/async/reader.ts'
+import { asFlow, type BaseFlow, DerivedFlow } from '../../engine/border/flow.ts'
+import { assertDelivery, type DeliveryHandle, mapDeliveries } from '../../engine/delivery/delivery.ts'
+import type { Policies } from '../../engine/delivery/failure/policies.ts'
+import type { Scope } from '../../engine/source/scope.ts'
+import { type Apply, type Compute, LoneStep } from '../../engine/stages/lone-call.ts'
+import { InputOrder } from '../keys/input-order.ts'
+import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.ts'
 
 /** The values that failure policies accept. The results of a handler are none of these, and the compiler shows this name in its error. */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { Button, isRepeat, submitting } from '../parts/controls.js'
-import { Text } from '../parts/text.js'
-import { unfinished } from '../state/live.js'
-import { closeDialog } from '../state/overlays.js'
-import { useTally } from '../state/use-answer.js'
+import { Button, isRepeat, submitting } from '../parts/controls.tsx'
+import { Text } from '../parts/text.tsx'
+import { unfinished } from '../state/live.ts'
+import { closeDialog } from '../state/overlays.ts'
+import { useTally } from '../state/use-answer.ts'
 
 /** The question before Escape closes a dialog that holds work, and the words of its two buttons. */
 export type Loss = readonly [question: string, stay: string, leave: string]

@@ -2,16 +2,16 @@
  * Asks before the purge of a key. The list of failing keys leaves out the messages that are planned for later, so this dialog counts anew.
  */
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { KeyCount } from '../../http/dashboard/answers.js'
-import { Button } from '../parts/controls.js'
-import { Text } from '../parts/text.js'
-import { purgeKey } from '../state/actions.js'
-import { get, type RequestError, SLOW_MS } from '../state/api.js'
-import { closeDialog, dialog } from '../state/overlays.js'
-import { urlOf } from '../text/address.js'
-import { count, counted, sentence } from '../text/format.js'
-import { quotedInFull } from '../text/names.js'
-import { Dialog } from './dialog.js'
+import type { KeyCount } from '../../http/dashboard/answers.ts'
+import { Button } from '../parts/controls.tsx'
+import { Text } from '../parts/text.tsx'
+import { purgeKey } from '../state/actions.ts'
+import { get, type RequestError, SLOW_MS } from '../state/api.ts'
+import { closeDialog, dialog } from '../state/overlays.ts'
+import { urlOf } from '../text/address.ts'
+import { count, counted, sentence } from '../text/format.ts'
+import { quotedInFull } from '../text/names.ts'
+import { Dialog } from './dialog.tsx'
 
 interface Tally {
   readonly ready: number

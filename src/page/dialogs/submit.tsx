@@ -1,11 +1,11 @@
 /** The submit of a dialog with fields. After a refusal the dialog stays open, so the typed text is not lost. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Text } from '../parts/text.js'
-import { describeFailure } from '../state/actions.js'
-import type { RequestError } from '../state/api.js'
-import { readAgain } from '../state/live.js'
-import { closeDialog, dialog, notify } from '../state/overlays.js'
+import { Text } from '../parts/text.tsx'
+import { describeFailure } from '../state/actions.ts'
+import type { RequestError } from '../state/api.ts'
+import { readAgain } from '../state/live.ts'
+import { closeDialog, dialog, notify } from '../state/overlays.ts'
 
 interface Submit {
   readonly onSubmit: () => Promise<void>

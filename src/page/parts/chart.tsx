@@ -1,9 +1,9 @@
 /** A chart over time. uPlot draws on a canvas, so the legend is ours: it is text, and it holds the colours of the theme. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import UPlot from 'uplot'
-import { isDark } from '../state/theme.js'
-import { timeOfDay } from '../text/format.js'
-import { Card } from './layout.js'
+import { isDark } from '../state/theme.ts'
+import { timeOfDay } from '../text/format.ts'
+import { Card } from './layout.tsx'
 
 const HEIGHT = 148
 /** The least time that a chart spans. */

@@ -1,11 +1,11 @@
 /** Payloads, results and stacks. */
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { Content } from '../../http/dashboard/answers.js'
-import { size } from '../text/format.js'
-import { layOut } from '../text/json.js'
-import { ownFramesOf } from '../text/stack.js'
-import { withLines } from './text.js'
+import type { Content } from '../../http/dashboard/answers.ts'
+import { size } from '../text/format.ts'
+import { layOut } from '../text/json.ts'
+import { ownFramesOf } from '../text/stack.ts'
+import { withLines } from './text.tsx'
 
 /** Each coloured token is an element. A longer text stays plain, so the view stays quick. */
 const MAX_COLOURED_TOKENS = 5000

@@ -1,8 +1,8 @@
 /** Buttons, tabs and fields. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { useAbout } from '../state/about.js'
-import { Icon, type IconName } from './icon.js'
+import { useAbout } from '../state/about.ts'
+import { Icon, type IconName } from './icon.tsx'
 
 interface ButtonProps {
   icon?: IconName

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import type { QueueHistory } from '../../http/dashboard/answers.js'
-import { useAnswer } from '../state/use-answer.js'
-import { urlOf } from '../text/address.js'
+import type { QueueHistory } from '../../http/dashboard/answers.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { urlOf } from '../text/address.ts'
 
 /** Warns in a dialog that its new message may delete another. */
 export function DropWarning({ queue }: { queue: string }): JSX.Element | null {

@@ -1,8 +1,8 @@
 /** The frame of a view: its heading, its cards, and lists of facts. */
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect } from 'preact/hooks'
-import { escaped } from '../../contract/text/safe-text.js'
-import { Text } from './text.js'
+import { escaped } from '../../contract/text/safe-text.ts'
+import { Text } from './text.tsx'
 
 /** A longer name gets smaller type. Otherwise it would fill the screen of a phone. */
 const LONG_TITLE = 48

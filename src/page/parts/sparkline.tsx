@@ -1,4 +1,4 @@
-import { rate } from '../text/format.js'
+import { rate } from '../text/format.ts'
 
 const WIDTH = 120
 const HEIGHT = 24

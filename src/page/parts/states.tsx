@@ -1,15 +1,15 @@
 /** The states of a view without fresh data: loading, empty, not found, refused, and down. */
 import type { ComponentChildren } from 'preact'
-import type { RequestError } from '../state/api.js'
-import { readAgain } from '../state/live.js'
-import { forgetKey, key } from '../state/navigation.js'
-import type { Answer } from '../state/use-answer.js'
-import { links } from '../text/address.js'
-import { sentence, timeOfDay } from '../text/format.js'
-import type { Tone } from '../text/labels.js'
-import { Button, LinkButton } from './controls.js'
-import { Icon, type IconName } from './icon.js'
-import { Text } from './text.js'
+import type { RequestError } from '../state/api.ts'
+import { readAgain } from '../state/live.ts'
+import { forgetKey, key } from '../state/navigation.ts'
+import type { Answer } from '../state/use-answer.ts'
+import { links } from '../text/address.ts'
+import { sentence, timeOfDay } from '../text/format.ts'
+import type { Tone } from '../text/labels.ts'
+import { Button, LinkButton } from './controls.tsx'
+import { Icon, type IconName } from './icon.tsx'
+import { Text } from './text.tsx'
 
 interface EmptyProps {
   icon: IconName

@@ -1,11 +1,11 @@
 /** Small pieces of text: users' text, numbers, instants and badges. */
-import { escaped } from '../../contract/text/safe-text.js'
-import { serverNow } from '../state/api.js'
-import { isPaused, pausedAt, ticks } from '../state/live.js'
-import { links } from '../text/address.js'
-import { count, dateAndTime, duration, isDate, relative } from '../text/format.js'
-import type { Label } from '../text/labels.js'
-import { Icon } from './icon.js'
+import { escaped } from '../../contract/text/safe-text.ts'
+import { serverNow } from '../state/api.ts'
+import { isPaused, pausedAt, ticks } from '../state/live.ts'
+import { links } from '../text/address.ts'
+import { count, dateAndTime, duration, isDate, relative } from '../text/format.ts'
+import type { Label } from '../text/labels.ts'
+import { Icon } from './icon.tsx'
 
 /** Users' text. Its control characters show as escapes, and its direction does not reach the text around it. */
 export function Text({ children }: { children: string }) {

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { submitting } from '../parts/controls.js'
-import { Icon } from '../parts/icon.js'
-import { readAgain } from '../state/live.js'
-import { key } from '../state/navigation.js'
-import { keyIn } from '../text/address.js'
+import { submitting } from '../parts/controls.tsx'
+import { Icon } from '../parts/icon.tsx'
+import { readAgain } from '../state/live.ts'
+import { key } from '../state/navigation.ts'
+import { keyIn } from '../text/address.ts'
 
 /** Asks for the key after the server has refused the present one. The address stays, so the view that the user wanted follows. */
 export function KeyForm() {

@@ -1,12 +1,12 @@
-import type { About } from '../../http/dashboard/answers.js'
-import { confirmForgetKey } from '../dialogs/confirm.js'
-import { IconButton } from '../parts/controls.js'
-import { Icon } from '../parts/icon.js'
-import { isPaused, outages, pausedAt, staleAnswers, togglePause } from '../state/live.js'
-import { key } from '../state/navigation.js'
-import { isDark, toggleTheme } from '../state/theme.js'
-import { links } from '../text/address.js'
-import { timeOfDay } from '../text/format.js'
+import type { About } from '../../http/dashboard/answers.ts'
+import { confirmForgetKey } from '../dialogs/confirm.tsx'
+import { IconButton } from '../parts/controls.tsx'
+import { Icon } from '../parts/icon.tsx'
+import { isPaused, outages, pausedAt, staleAnswers, togglePause } from '../state/live.ts'
+import { key } from '../state/navigation.ts'
+import { isDark, toggleTheme } from '../state/theme.ts'
+import { links } from '../text/address.ts'
+import { timeOfDay } from '../text/format.ts'
 
 const SECTIONS = {
   queues: ['Overview', links.queues()],

@@ -1,6 +1,6 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { About } from '../../http/dashboard/answers.js'
+import type { About } from '../../http/dashboard/answers.ts'
 
 export const AboutContext = createContext<About>({ version: '', store: '', isReadOnly: true, hidesPayloads: true })
 

@@ -1,7 +1,7 @@
 /** Requests to the server. Their URLs are relative to this script, so the dashboard works under any path. */
-import type { ErrorFacts } from '../../http/dashboard/answers.js'
-import { inPlainWords } from '../text/results.js'
-import { key, offeredKey } from './navigation.js'
+import type { ErrorFacts } from '../../http/dashboard/answers.ts'
+import { inPlainWords } from '../text/results.ts'
+import { key, offeredKey } from './navigation.ts'
 
 /** A server that says nothing for so long counts as down. */
 export const QUICK_MS = 10_000

@@ -2,7 +2,7 @@
  * Counts, requeues or purges many dead letters, one bounded step after the other. The server keeps no job, so the work ends
  * with the dashboard's last request.
  */
-import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.js'
+import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.ts'
 
 /** At a rate, a second has so many steps. One step a second would arrive as a burst. */
 const STEPS_PER_SECOND = 4

@@ -1,7 +1,7 @@
 /** Decides when the dashboard reads again, and when it may move rows. */
 
 import { signal } from '@preact/signals'
-import { serverNow } from './api.js'
+import { serverNow } from './api.ts'
 
 export const POLL_MS = 2000
 /** A pointer that rests for so long aims at nothing. */

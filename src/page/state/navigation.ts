@@ -1,8 +1,8 @@
 /** The address of the tab, and the key that arrives in it. */
 
 import { signal } from '@preact/signals'
-import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.js'
-import { storedSignal } from './stored-signal.js'
+import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.ts'
+import { storedSignal } from './stored-signal.ts'
 
 export const key = storedSignal('key')
 /** The key of a link that differs from the stored key. */

@@ -2,8 +2,8 @@
 
 import { signal } from '@preact/signals'
 import type { VNode } from 'preact'
-import type { Label } from '../text/labels.js'
-import { key } from './navigation.js'
+import type { Label } from '../text/labels.ts'
+import { key } from './navigation.ts'
 
 const NOTICE_MS = 10_000
 const MAX_NOTICES = 3

@@ -2,14 +2,14 @@
  * Runs or gives up waiting retries. The dashboard first lists all of them, and then names each in its requests. So one click reaches no
  * message twice, although it may fail again meanwhile.
  */
-import type { RetryEnd } from '../../contract/driver/waiting-retries.js'
-import type { EndedRetries, RetryList, RetryQuery } from '../../http/dashboard/answers.js'
-import { urlOf } from '../text/address.js'
-import { count, counted } from '../text/format.js'
-import { describeFailure } from './actions.js'
-import { get, post, type RequestError, SLOW_MS } from './api.js'
-import { readAgain, unfinished } from './live.js'
-import { notify } from './overlays.js'
+import type { RetryEnd } from '../../contract/driver/waiting-retries.ts'
+import type { EndedRetries, RetryList, RetryQuery } from '../../http/dashboard/answers.ts'
+import { urlOf } from '../text/address.ts'
+import { count, counted } from '../text/format.ts'
+import { describeFailure } from './actions.ts'
+import { get, post, type RequestError, SLOW_MS } from './api.ts'
+import { readAgain, unfinished } from './live.ts'
+import { notify } from './overlays.ts'
 
 export type RetryChoice = Omit<RetryQuery, 'after'>
 

@@ -1,6 +1,6 @@
 /** Light or dark. The dashboard follows the system until the user chooses the other one. */
 import { signal } from '@preact/signals'
-import { storedSignal } from './stored-signal.js'
+import { storedSignal } from './stored-signal.ts'
 
 const system = matchMedia('(prefers-color-scheme: dark)')
 const chosen = storedSignal('theme')

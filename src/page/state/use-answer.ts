@@ -7,10 +7,10 @@
  */
 import type { Signal } from '@preact/signals'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { Kept } from '../../http/dashboard/answers.js'
-import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.js'
-import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals, staleAnswers } from './live.js'
-import { key } from './navigation.js'
+import type { Kept } from '../../http/dashboard/answers.ts'
+import { get, QUICK_MS, type RequestError, SLOW_MS, serverNow } from './api.ts'
+import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refusals, staleAnswers } from './live.ts'
+import { key } from './navigation.ts'
 
 export interface Answer<T> {
   /** After an outage this is the last good answer, from the instant `at`. */

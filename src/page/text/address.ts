@@ -2,7 +2,7 @@
  * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the dashboard works under any path and the
  * server needs no route for a view.
  */
-import { queueTitle } from './names.js'
+import { queueTitle } from './names.ts'
 
 export type Query = Readonly<Record<string, string | undefined>>
 

@@ -1,5 +1,5 @@
 /** Numbers, durations and instants as the dashboard writes them. */
-import * as words from '../../diagnosis/words.js'
+import * as words from '../../diagnosis/words.ts'
 
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const SHORT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })

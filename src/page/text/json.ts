@@ -1,5 +1,5 @@
 /** Lays JSON out from its text. `JSON.parse` would round long numbers, and would fail on a payload that was cut. */
-import { sentence } from './format.js'
+import { sentence } from './format.ts'
 
 export interface Token {
   readonly kind: 'name' | 'string' | 'literal' | 'mark'

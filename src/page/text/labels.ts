@@ -1,7 +1,7 @@
 /** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
-import type { Explanation } from '../../contract/driver/driver.js'
-import type { Finding, Severity, WorkflowFinding } from '../../contract/monitoring/finding.js'
-import type { RunState, RunSummary } from '../../workflow/index.js'
+import type { Explanation } from '../../contract/driver/driver.ts'
+import type { Finding, Severity, WorkflowFinding } from '../../contract/monitoring/finding.ts'
+import type { RunState, RunSummary } from '../../workflow/index.ts'
 
 export type Tone = Severity | 'good' | 'busy' | 'idle'
 export type Label = readonly [text: string, tone: Tone]

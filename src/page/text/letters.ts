@@ -1,6 +1,6 @@
 /** Lets a routed letter read like any other dead letter: with the id, the error and the attempts of its first queue. */
-import type { Message, Routing } from '../../http/dashboard/answers.js'
-import { queueTitle, quoted } from './names.js'
+import type { Message, Routing } from '../../http/dashboard/answers.ts'
+import { queueTitle, quoted } from './names.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 

@@ -1,5 +1,5 @@
 /** Names of the store, as people read them. */
-import { partsOfTopic } from '../../contract/reserved/names.js'
+import { partsOfTopic } from '../../contract/reserved/names.ts'
 
 /** `@topic/news/mail` becomes `news › mail`. */
 export function queueTitle(queue: string): string {

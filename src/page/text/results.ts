@@ -1,10 +1,10 @@
 /** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
-import type { CancelReply, RetryReply } from '../../contract/driver/driver.js'
-import { WORKFLOW } from '../../contract/reserved/names.js'
-import type { DeadStep, ErrorFacts } from '../../http/dashboard/answers.js'
-import type { Workflow } from '../../workflow/index.js'
-import { counted, size } from './format.js'
-import type { Label } from './labels.js'
+import type { CancelReply, RetryReply } from '../../contract/driver/driver.ts'
+import { WORKFLOW } from '../../contract/reserved/names.ts'
+import type { DeadStep, ErrorFacts } from '../../http/dashboard/answers.ts'
+import type { Workflow } from '../../workflow/index.ts'
+import { counted, size } from './format.ts'
+import type { Label } from './labels.ts'
 
 type ReplyOf<Verb extends 'send' | 'cancel' | 'delete'> = Awaited<ReturnType<Workflow<unknown, unknown>[Verb]>>
 

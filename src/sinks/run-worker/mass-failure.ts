@@ -1,9 +1,9 @@
 /**
  * Warns when all calls of a step fail. The warning of a single attempt comes once a minute, and looks the same for one bad message.
  */
-import type { FlowReport } from '../../contract/monitoring/report.js'
-import { healthOf } from '../../engine/reports/health.js'
-import type { Scope } from '../../engine/source/scope.js'
+import type { FlowReport } from '../../contract/monitoring/report.ts'
+import { healthOf } from '../../engine/reports/health.ts'
+import type { Scope } from '../../engine/source/scope.ts'
 
 const lastReports = new WeakMap<Scope, FlowReport>()
 

@@ -1,5 +1,5 @@
 /** Names the setting that `runWorker` cannot choose for its user: `timeoutMs` on a step. */
-import type { Scope } from '../../engine/source/scope.js'
+import type { Scope } from '../../engine/source/scope.ts'
 
 /** `runWorker` warns of a call that has run for this long in a step without `timeoutMs`. @limit A worker */
 const HANGING_MS = 60_000

@@ -8,7 +8,7 @@
  * - An *echo*. Under npm or tsx, one Ctrl-C arrives twice: from the terminal, and from the parent process.
  * - A *resend*. After its own clean-up, a framework such as Nest removes its listener, and sends the signal again to end the process.
  */
-import { REAL_CLOCK, sleep } from '../../contract/runtime/clock.js'
+import { REAL_CLOCK, sleep } from '../../contract/runtime/clock.ts'
 
 const NAMES = ['SIGTERM', 'SIGINT'] as const
 const ECHO_MS = 500

@@ -6,11 +6,11 @@
  * most as long as single calls would have taken, and never over 10 s. Then the rows go one by one.
  */
 
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { sleep } from '../../contract/runtime/clock.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import type { AnyQueue } from '../../engine/store/open-queue.js'
-import { BurstRoom } from './burst-room.js'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { sleep } from '../../contract/runtime/clock.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import type { AnyQueue } from '../../engine/store/open-queue.ts'
+import { BurstRoom } from './burst-room.ts'
 
 /** A queue without workers delays its overflow by this time at most. */
 const MAX_WAIT_MS = 10_000

@@ -1,15 +1,15 @@
 /**
  * Moves a delivery for a `toQueue` with `waitForRoom`. While a target is full, the delivery keeps its claim and blocks its lane.
  */
-import type { Settlement } from '../../contract/api/delivery.js'
-import type { ForwardTarget } from '../../contract/api/queue.js'
-import type { CarriedMessage } from '../../contract/driver/driver.js'
-import { ACK, type Command } from '../../engine/claim/commands.js'
-import { endedWithClaim, isEndedWithClaim } from '../../engine/claim/end-signal.js'
-import type { DeliveryHandle } from '../../engine/delivery/delivery.js'
-import { type StoreCopy, storeAlone } from '../../engine/letters/copies.js'
-import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/letters/forward.js'
-import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.js'
+import type { Settlement } from '../../contract/api/delivery.ts'
+import type { ForwardTarget } from '../../contract/api/queue.ts'
+import type { CarriedMessage } from '../../contract/driver/driver.ts'
+import { ACK, type Command } from '../../engine/claim/commands.ts'
+import { endedWithClaim, isEndedWithClaim } from '../../engine/claim/end-signal.ts'
+import type { DeliveryHandle } from '../../engine/delivery/delivery.ts'
+import { type StoreCopy, storeAlone } from '../../engine/letters/copies.ts'
+import { carryOrStore, type EntryFor, enqueueEntry } from '../../engine/letters/forward.ts'
+import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.ts'
 
 type Handle = DeliveryHandle<unknown>
 

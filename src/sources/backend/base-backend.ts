@@ -22,15 +22,15 @@ import type {
   Hint,
   NewMessage,
   QueueDriver,
-} from '../../contract/driver/driver.js'
-import type { StoreSpace } from '../../contract/driver/space.js'
-import { ClosedError, describeValue, LimitError } from '../../contract/errors/errors.js'
-import type { WarningCode } from '../../contract/monitoring/warning-codes.js'
-import { isTopic } from '../../contract/reserved/names.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import { printAs } from '../../contract/text/printing.js'
-import { warningText } from '../../contract/text/safe-text.js'
-import { type TidiedDriver, Tidying } from './tidying.js'
+} from '../../contract/driver/driver.ts'
+import type { StoreSpace } from '../../contract/driver/space.ts'
+import { ClosedError, describeValue, LimitError } from '../../contract/errors/errors.ts'
+import type { WarningCode } from '../../contract/monitoring/warning-codes.ts'
+import { isTopic } from '../../contract/reserved/names.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import { printAs } from '../../contract/text/printing.ts'
+import { warningText } from '../../contract/text/safe-text.ts'
+import { type TidiedDriver, Tidying } from './tidying.ts'
 
 export abstract class BaseBackend implements Backend {
   abstract readonly name: string

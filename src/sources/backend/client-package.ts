@@ -4,8 +4,7 @@
  * Bundlers and file tracers follow only a literal name, so each caller names its package itself.
  */
 import { createRequire } from 'node:module'
-import { BackendError } from '../../contract/errors/errors.js'
-// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
+import { BackendError } from '../../contract/errors/errors.ts'
 import hasCommonJs from './has-common-js.cjs'
 
 /** This file is part of a bundle that is an ES module, and so are the packages. */

@@ -1,8 +1,8 @@
 import { Subject } from 'rxjs'
-import type { Hint } from '../../contract/driver/driver.js'
-import { ANY_ID } from '../../contract/driver/hints.js'
-import type { Changes } from '../lifecycle/changes.js'
-import { NEVER } from '../lifecycle/message.js'
+import type { Hint } from '../../contract/driver/driver.ts'
+import { ANY_ID } from '../../contract/driver/hints.ts'
+import type { Changes } from '../lifecycle/changes.ts'
+import { NEVER } from '../lifecycle/message.ts'
 
 /** Sends the changes of one queue to all listeners in this process. */
 export class HintBoard {

@@ -1,8 +1,8 @@
 /**
  * The error and the warning for the format of an older release. `src/upgrade` converts such a store.
  */
-import { StoreVersionError } from '../../contract/errors/errors.js'
-import type { BaseDriver } from './base-backend.js'
+import { StoreVersionError } from '../../contract/errors/errors.ts'
+import type { BaseDriver } from './base-backend.ts'
 
 const HOW_TO_UPGRADE =
   'call upgrade(backend) of millrace/upgrade, or run `npx millrace upgrade URL`. ' +

@@ -1,6 +1,6 @@
-import { type Caller, current } from '../../contract/driver/caller.js'
-import { type RequestToken, tokenExpired } from '../../contract/driver/driver.js'
-import { BackendUnavailableError } from '../../contract/errors/errors.js'
+import { type Caller, current } from '../../contract/driver/caller.ts'
+import { type RequestToken, tokenExpired } from '../../contract/driver/driver.ts'
+import { BackendUnavailableError } from '../../contract/errors/errors.ts'
 
 interface Execution {
   reply?: Promise<unknown>

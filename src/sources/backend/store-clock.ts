@@ -6,7 +6,7 @@
  * clock is corrected. Each store moves its leases by a jump, so that no live claim ends.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/runtime/clock.js'
+import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/runtime/clock.ts'
 
 /** If the wall clock jumps by more than this, it was set, or the host has slept. */
 export const CLOCK_TOLERANCE_MS = 1_000

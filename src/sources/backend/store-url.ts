@@ -6,10 +6,10 @@
  */
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
-import type { ServerAddress } from '../../contract/driver/driver.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import type { Warn } from '../../contract/monitoring/warning-codes.js'
-import { HIDDEN } from '../../contract/text/safe-text.js'
+import type { ServerAddress } from '../../contract/driver/driver.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import type { Warn } from '../../contract/monitoring/warning-codes.ts'
+import { HIDDEN } from '../../contract/text/safe-text.ts'
 
 export interface Host {
   /** A name or an address. An IPv6 address has no brackets. */

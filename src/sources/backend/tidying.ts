@@ -3,8 +3,8 @@
  *
  * So a process that settles messages now and then visits each queue of its store, one call at a time. An idle process sends no call.
  */
-import { inBackground } from '../../contract/runtime/background.js'
-import { REAL_CLOCK } from '../../contract/runtime/clock.js'
+import { inBackground } from '../../contract/runtime/background.ts'
+import { REAL_CLOCK } from '../../contract/runtime/clock.ts'
 
 const MIN_PAUSE_MS = 600_000
 const MAX_PAUSE_MS = 86_400_000

@@ -5,7 +5,7 @@
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { badTarget, withHome } from './store-url.js'
+import { badTarget, withHome } from './store-url.ts'
 
 type Role = 'ca' | 'cert' | 'key'
 type TlsFiles = Partial<Record<Role, Buffer>>

@@ -5,7 +5,7 @@
  * because it is most likely free. If it leaves the message, the next process follows a moment later. The order only
  * saves lost races: a claim out of turn is as good as any other.
  */
-import type { Clock } from '../../contract/runtime/clock.js'
+import type { Clock } from '../../contract/runtime/clock.ts'
 
 export class ClaimOrder {
   /** The processes that have claimed, the one with the oldest claim first. */

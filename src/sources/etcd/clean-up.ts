@@ -3,9 +3,9 @@
  *
  * A lease that still has claims stays until it ends, because a client of the HTTP server may be at work on them.
  */
-import type { EtcdClient } from './client/client.js'
-import type { Leases } from './leases.js'
-import type { Replica } from './replica.js'
+import type { EtcdClient } from './client/client.ts'
+import type { Leases } from './leases.ts'
+import type { Replica } from './replica.ts'
 
 interface Leftovers {
   readonly replica: Replica

@@ -2,15 +2,15 @@
  * The verbs in which etcd differs from the other stores whose rules run in this process.
  */
 
-import type { BookReply, BookRequest } from '../../contract/driver/bookings.js'
-import type { Renewal, RenewResult } from '../../contract/driver/driver.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import type { SharedSettings } from '../../contract/settings/settings.js'
-import { type OperationRunner, StoreDriver } from '../backend/store-driver.js'
-import type { EtcdClient } from './client/client.js'
-import { withWayOut } from './setting-limits.js'
-import { EtcdBookings } from './shared-limits/bookings.js'
-import type { Clocks } from './shared-limits/clocks.js'
+import type { BookReply, BookRequest } from '../../contract/driver/bookings.ts'
+import type { Renewal, RenewResult } from '../../contract/driver/driver.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import type { SharedSettings } from '../../contract/settings/settings.ts'
+import { type OperationRunner, StoreDriver } from '../backend/store-driver.ts'
+import type { EtcdClient } from './client/client.ts'
+import { withWayOut } from './setting-limits.ts'
+import { EtcdBookings } from './shared-limits/bookings.ts'
+import type { Clocks } from './shared-limits/clocks.ts'
 
 export class EtcdDriver extends StoreDriver {
   readonly #bookings: EtcdBookings

@@ -8,14 +8,14 @@
  * Events are lost while the watch is down. So consumers read the queue each time that it starts.
  */
 import { Observable, type Subscriber } from 'rxjs'
-import type { Hint, LeaseState } from '../../contract/driver/driver.js'
-import { type Clock, every, type Timer } from '../../contract/runtime/clock.js'
-import { HintBoard } from '../backend/hint-board.js'
-import { sharedNow } from '../backend/store-clock.js'
-import { ClaimOrder } from './claim-order.js'
-import type { EtcdClient, KeyValue } from './client/client.js'
-import { decodeHead, endOf } from './records.js'
-import type { Store } from './store.js'
+import type { Hint, LeaseState } from '../../contract/driver/driver.ts'
+import { type Clock, every, type Timer } from '../../contract/runtime/clock.ts'
+import { HintBoard } from '../backend/hint-board.ts'
+import { sharedNow } from '../backend/store-clock.ts'
+import { ClaimOrder } from './claim-order.ts'
+import type { EtcdClient, KeyValue } from './client/client.ts'
+import { decodeHead, endOf } from './records.ts'
+import type { Store } from './store.ts'
 
 const RESTART_MS = 500
 /** While it watches, a program cannot end by itself. So this is short. */

@@ -4,12 +4,12 @@
  * Read `store.ts` first. It shows how a request becomes a transaction, and names the other files.
  */
 
-import type { Backend } from '../../contract/driver/driver.js'
-import { REAL_CLOCK } from '../../contract/runtime/clock.js'
-import { EtcdBackend } from './backend.js'
-import { clientFactory, type EtcdTarget, firstAddressOf } from './target.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { REAL_CLOCK } from '../../contract/runtime/clock.ts'
+import { EtcdBackend } from './backend.ts'
+import { clientFactory, type EtcdTarget, firstAddressOf } from './target.ts'
 
-export type { EtcdOptions, EtcdTarget } from './target.js'
+export type { EtcdOptions, EtcdTarget } from './target.ts'
 
 /**
  * A backend that keeps its queues on etcd 3.4 or later. Needs the package `etcd3`.

@@ -6,10 +6,10 @@
  * that rest long.
  */
 
-import type { LeaseState } from '../../contract/driver/driver.js'
-import { type Clock, every, type Timer } from '../../contract/runtime/clock.js'
-import { sharedTimeOf } from '../backend/store-clock.js'
-import type { EtcdClient } from './client/client.js'
+import type { LeaseState } from '../../contract/driver/driver.ts'
+import { type Clock, every, type Timer } from '../../contract/runtime/clock.ts'
+import { sharedTimeOf } from '../backend/store-clock.ts'
+import type { EtcdClient } from './client/client.ts'
 
 /** A lease that no claim has used for this time is revoked. */
 const IDLE_MS = 60_000

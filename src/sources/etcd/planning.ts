@@ -1,12 +1,12 @@
 /**
  * Decides which of the waiting operations go into the next transaction.
  */
-import type { Caller } from '../../contract/driver/caller.js'
-import type { Operation } from '../backend/store-driver.js'
-import { doWhatIsDue } from '../lifecycle/upkeep.js'
-import { EtcdQueue } from './etcd-queue.js'
-import type { Plan } from './plan.js'
-import { Keys } from './records.js'
+import type { Caller } from '../../contract/driver/caller.ts'
+import type { Operation } from '../backend/store-driver.ts'
+import { doWhatIsDue } from '../lifecycle/upkeep.ts'
+import { EtcdQueue } from './etcd-queue.ts'
+import type { Plan } from './plan.ts'
+import { Keys } from './records.ts'
 
 // etcd takes requests of 1.5 MiB. The rest is for keys and framing.
 /** The size of one transaction. A larger one causes a `LimitError`. @limit etcd */

@@ -2,10 +2,10 @@
  * Refuses the settings that etcd cannot store in one transaction. The head has all counts, so a refusal needs no further read.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { LimitError, UnsupportedError } from '../../contract/errors/errors.js'
-import type { Rate, SharedSettings } from '../../contract/settings/settings.js'
-import { drainFirst, hasKeyQueues } from '../../contract/settings/settings-checks.js'
-import type { QueueStore } from '../lifecycle/queue-store.js'
+import { LimitError, UnsupportedError } from '../../contract/errors/errors.ts'
+import type { Rate, SharedSettings } from '../../contract/settings/settings.ts'
+import { drainFirst, hasKeyQueues } from '../../contract/settings/settings-checks.ts'
+import type { QueueStore } from '../lifecycle/queue-store.ts'
 
 /**
  * The number of messages or keys that one change of the settings rewrites. With more, turning `ageing` or keys on or off causes

@@ -3,10 +3,10 @@
  */
 import { isUtf8 } from 'node:buffer'
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
-import type { ServerAddress } from '../../contract/driver/driver.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import { clientPackage } from '../backend/client-package.js'
+import type { ServerAddress } from '../../contract/driver/driver.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import { clientPackage } from '../backend/client-package.ts'
 import {
   badTarget,
   type Host,
@@ -20,11 +20,10 @@ import {
   storeOf,
   unwrapped,
   wrongKind,
-} from '../backend/store-url.js'
-import { BAD_IDENTITY, checkTlsFiles, isBadIdentity, tlsFilesOf } from '../backend/tls-files.js'
-import { EtcdClient } from './client/client.js'
-import { withProtoFiles } from './client/proto-files.js'
-// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
+} from '../backend/store-url.ts'
+import { BAD_IDENTITY, checkTlsFiles, isBadIdentity, tlsFilesOf } from '../backend/tls-files.ts'
+import { EtcdClient } from './client/client.ts'
+import { withProtoFiles } from './client/proto-files.ts'
 import requireEtcd3 from './client/require-etcd3.cjs'
 
 /** A URL, hosts with commas between them, the options of an etcd3 client, or a client or a namespace, whose options are copied. */

@@ -14,9 +14,9 @@
  * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
  * head decides. A process far from etcd needs longer than the others, so each entry says how long to wait for it.
  */
-import type { Clock, Timer } from '../../contract/runtime/clock.js'
-import type { Get, KeyValue, Op } from './client/client.js'
-import { endOf, type Keys } from './records.js'
+import type { Clock, Timer } from '../../contract/runtime/clock.ts'
+import type { Get, KeyValue, Op } from './client/client.ts'
+import { endOf, type Keys } from './records.ts'
 
 /** How long a process waits for those ahead of it, in transactions. With `MAX_TXN_MS` that is a second at most. */
 const WAIT_TXNS = 20

@@ -4,7 +4,7 @@
  * Turns spread the calls evenly, and among the workers. Permits alone keep the limit: a permit counts until one window after its end,
  * so no window can hold more than the limit, wherever in their permits the calls begin.
  */
-import type { BookReply, BookRequest, Permit, Wish } from '../../contract/driver/bookings.js'
+import type { BookReply, BookRequest, Permit, Wish } from '../../contract/driver/bookings.ts'
 
 /** Instants are by the clock of the store. */
 export interface Bookings {

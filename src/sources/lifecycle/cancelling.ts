@@ -1,11 +1,11 @@
 /**
  * Cancels a message on a condition, or together with its claim.
  */
-import type { Cancel, CancelReply } from '../../contract/driver/driver.js'
-import { cancel } from './administration.js'
-import { followUpOf, promoteFollowUp } from './follow-ups.js'
-import type { QueueStore } from './queue-store.js'
-import { hasChanged, retry } from './retrying.js'
+import type { Cancel, CancelReply } from '../../contract/driver/driver.ts'
+import { cancel } from './administration.ts'
+import { followUpOf, promoteFollowUp } from './follow-ups.ts'
+import type { QueueStore } from './queue-store.ts'
+import { hasChanged, retry } from './retrying.ts'
 
 export function cancelAsAsked(queue: QueueStore, { id, expect, endsClaim }: Cancel): CancelReply | 'changed' {
   promoteFollowUp(queue, id)

@@ -1,4 +1,4 @@
-import { NEVER } from './message.js'
+import { NEVER } from './message.ts'
 
 /** The changes of one operation that consumers and callers wait for. The backend publishes them after the operation. */
 export interface Changes {

@@ -10,14 +10,14 @@ import type {
   ImportBatch,
   NewMessage,
   Paged,
-} from '../../contract/driver/driver.js'
-import { newSecret } from '../../contract/runtime/secret.js'
-import type { AllFields } from '../../contract/validation/check-options.js'
-import type { Counters } from './counters.js'
-import { planFollowUpCheck } from './follow-ups.js'
-import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER, newMessage } from './message.js'
-import { positionIn } from './order.js'
-import type { QueueStore } from './queue-store.js'
+} from '../../contract/driver/driver.ts'
+import { newSecret } from '../../contract/runtime/secret.ts'
+import type { AllFields } from '../../contract/validation/check-options.ts'
+import type { Counters } from './counters.ts'
+import { planFollowUpCheck } from './follow-ups.ts'
+import { type ClaimRecord, FOLLOW_UP_DUE_AT, type Message, NEVER, newMessage } from './message.ts'
+import { positionIn } from './order.ts'
+import type { QueueStore } from './queue-store.ts'
 
 type Content = 'id' | 'state' | 'bytes' | 'priority' | 'key' | 'headers' | 'ttlMs' | 'whenExpired' | 'log' | 'cursor'
 type Life =

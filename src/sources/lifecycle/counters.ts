@@ -1,5 +1,5 @@
-import type { Losses, Retention } from '../../contract/driver/driver.js'
-import type { Message } from './message.js'
+import type { Losses, Retention } from '../../contract/driver/driver.ts'
+import type { Message } from './message.ts'
 
 /** The counters that only grow, from the creation of the queue. */
 export const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const

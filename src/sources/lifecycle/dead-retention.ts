@@ -3,8 +3,8 @@
  *
  * The rule stores nothing but its count. So it also holds for the dead letters that a worker of an earlier release has made.
  */
-import { type Message, NEVER } from './message.js'
-import type { QueueStore } from './queue-store.js'
+import { type Message, NEVER } from './message.ts'
+import type { QueueStore } from './queue-store.ts'
 
 /** If all letters of a read were due, the next read takes so many times as many. */
 const GROWTH = 8

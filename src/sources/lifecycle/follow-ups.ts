@@ -6,10 +6,10 @@
  * it, and a worker of an earlier release leaves it alone. Such a worker ends claims without a look at follow-ups. So the
  * queue also checks all its follow-ups every few seconds.
  */
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { followedId, followUpId } from '../../contract/reserved/names.js'
-import { FOLLOW_UP_DUE_AT, type Message } from './message.js'
-import type { QueueStore } from './queue-store.js'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { followedId, followUpId } from '../../contract/reserved/names.ts'
+import { FOLLOW_UP_DUE_AT, type Message } from './message.ts'
+import type { QueueStore } from './queue-store.ts'
 
 export const FOLLOW_UP_CHECK_MS = 5_000
 const FIRST_PAGE = 100

@@ -11,11 +11,11 @@ import {
   type PagedHistory,
   type SharedSettings,
   type StoredFinished,
-} from '../../contract/driver/driver.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import { isRequest } from '../../contract/reserved/names.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeErrors } from './message.js'
+} from '../../contract/driver/driver.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import { isRequest } from '../../contract/reserved/names.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeErrors } from './message.ts'
 
 /** The finished messages of one queue. */
 export interface HistoryStore {

@@ -3,7 +3,7 @@
  *
  * The limits lie outside the key queue, because each release deletes a key queue when its key is idle.
  */
-import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.js'
+import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
 
 export interface KeyLimitStore {
   /** Each change of a key queue calls this method. So the call must cost nothing in a queue in which no key has limits. */

@@ -7,7 +7,7 @@
  * The counted range begins with the newest message, and grows at both ends by a bounded amount in each operation.
  * Its sum is never too high, so no message is deleted too early. If an earlier release deletes a counted message, the count begins anew.
  */
-import type { Stamp } from './history.js'
+import type { Stamp } from './history.ts'
 
 /** About what a store needs for a finished message besides its contents. */
 export const ENTRY_BYTES = 200

@@ -3,14 +3,14 @@
  *
  * No store finds delayed, claimed or dead messages by their key. Such an index would slow down each message for a rare request.
  */
-import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.js'
-import { startOf } from './administration.js'
-import { promoteFollowUp } from './follow-ups.js'
-import { type Message, NEVER } from './message.js'
-import { type Listed, positionIn } from './order.js'
-import { isDelayedByOutage } from './outages.js'
-import type { QueueStore } from './queue-store.js'
-import { endDelay } from './retrying.js'
+import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.ts'
+import { startOf } from './administration.ts'
+import { promoteFollowUp } from './follow-ups.ts'
+import { type Message, NEVER } from './message.ts'
+import { type Listed, positionIn } from './order.ts'
+import { isDelayedByOutage } from './outages.ts'
+import type { QueueStore } from './queue-store.ts'
+import { endDelay } from './retrying.ts'
 
 export function purgeKey(queue: QueueStore, key: string, state: Listed, page: PurgePage): ChangedPage {
   const { enqueuedUntil = NEVER } = page

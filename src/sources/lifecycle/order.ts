@@ -9,8 +9,8 @@
  *
  * The sort key never changes while a message waits, so no timer has to raise a priority.
  */
-import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.js'
-import type { Message } from './message.js'
+import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.ts'
+import type { Message } from './message.ts'
 
 /** The rank of all messages that age. */
 export const AGEING_RANK = -1

@@ -3,16 +3,16 @@
  * where its store differs. `QueueStore` makes the moves between the states of them.
  */
 
-import type { RetryCount, RetryState } from '../../contract/driver/waiting-retries.js'
-import { withDefaults } from '../../contract/settings/retries.js'
-import type { SharedSettings } from '../../contract/settings/settings.js'
-import type { Counters } from './counters.js'
-import { newGate, type QueueGate } from './gate.js'
-import type { HistoryStore } from './history.js'
-import type { KeyLimitStore } from './key-limits.js'
-import type { KeyQueueStore } from './key-queues.js'
-import { type Message, NEVER } from './message.js'
-import type { Listed } from './order.js'
+import type { RetryCount, RetryState } from '../../contract/driver/waiting-retries.ts'
+import { withDefaults } from '../../contract/settings/retries.ts'
+import type { SharedSettings } from '../../contract/settings/settings.ts'
+import type { Counters } from './counters.ts'
+import { newGate, type QueueGate } from './gate.ts'
+import type { HistoryStore } from './history.ts'
+import type { KeyLimitStore } from './key-limits.ts'
+import type { KeyQueueStore } from './key-queues.ts'
+import { type Message, NEVER } from './message.ts'
+import type { Listed } from './order.ts'
 
 /** The settings of a queue that has stored none. */
 export const NO_SETTINGS = withDefaults({})

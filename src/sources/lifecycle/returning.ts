@@ -4,12 +4,12 @@
  * The same operation deletes the letter, so a letter returns once. A letter in another store is out of reach, and its
  * sender deletes it afterwards. The queue keeps a receipt for such a letter, by which it recognises a repeat.
  */
-import type { ReturningLetter, TakeBackResult } from '../../contract/driver/driver.js'
-import { LimitError, QueueFullError } from '../../contract/errors/errors.js'
-import { enqueueInFreeRoom } from './enqueueing.js'
-import { NO_BYTES, newMessage } from './message.js'
-import type { QueueStore } from './queue-store.js'
-import { doWhatIsDue } from './upkeep.js'
+import type { ReturningLetter, TakeBackResult } from '../../contract/driver/driver.ts'
+import { LimitError, QueueFullError } from '../../contract/errors/errors.ts'
+import { enqueueInFreeRoom } from './enqueueing.ts'
+import { NO_BYTES, newMessage } from './message.ts'
+import type { QueueStore } from './queue-store.ts'
+import { doWhatIsDue } from './upkeep.ts'
 
 type State = TakeBackResult['state']
 

@@ -4,11 +4,11 @@
  * With `perKey.maxLength` each key has a limit of its own, and a message pushes out only messages of its own key, also at the limits
  * of the whole queue. The length of a key is that of its key queue, plus its messages that wait for their first try.
  */
-import { QueueFullError } from '../../contract/errors/errors.js'
-import type { SharedSettings } from '../../contract/settings/settings.js'
-import { NO_KEY } from './key-queues.js'
-import type { Message } from './message.js'
-import type { QueueStore } from './queue-store.js'
+import { QueueFullError } from '../../contract/errors/errors.ts'
+import type { SharedSettings } from '../../contract/settings/settings.ts'
+import { NO_KEY } from './key-queues.ts'
+import type { Message } from './message.ts'
+import type { QueueStore } from './queue-store.ts'
 
 type Sized = Pick<Message, 'key' | 'size'>
 

@@ -1,10 +1,10 @@
 /**
  * Finds the messages that a claim takes from the key queues. A round has one message of each key queue that waits for the same turn.
  */
-import type { GatedQueue } from './gate.js'
-import { type KeyQueue, type KeyQueueStore, NO_KEY } from './key-queues.js'
-import type { Message } from './message.js'
-import { bySortKey } from './order.js'
+import type { GatedQueue } from './gate.ts'
+import { type KeyQueue, type KeyQueueStore, NO_KEY } from './key-queues.ts'
+import type { Message } from './message.ts'
+import { bySortKey } from './order.ts'
 
 /** The first messages of the open key queues. The caller must claim or end each message before it reads the next. */
 export function* inTurn(

@@ -12,10 +12,10 @@
  * The message counts as if it arrived now, even if it was due earlier. So only a lower priority number lets a key join.
  * The rule applies at the end of an operation, because Redis and PostgreSQL store all messages of a batch at once.
  */
-import { changeKeyQueue, type KeyQueue, NO_KEY } from './key-queues.js'
-import type { Message } from './message.js'
-import { AGEING_RANK, sortKeyOf } from './order.js'
-import type { QueueStore } from './queue-store.js'
+import { changeKeyQueue, type KeyQueue, NO_KEY } from './key-queues.ts'
+import type { Message } from './message.ts'
+import { AGEING_RANK, sortKeyOf } from './order.ts'
+import type { QueueStore } from './queue-store.ts'
 
 /** Applies the rule to the messages that have become ready since the last call. */
 export function admitUrgentKeys(queue: QueueStore): void {

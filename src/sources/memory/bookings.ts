@@ -1,8 +1,8 @@
 /**
  * The shared limits of one backend in memory.
  */
-import type { BookReply, BookRequest } from '../../contract/driver/bookings.js'
-import { type Booked, book, EXPIRED_PER_REQUEST, isRead } from '../lifecycle/bookings.js'
+import type { BookReply, BookRequest } from '../../contract/driver/bookings.ts'
+import { type Booked, book, EXPIRED_PER_REQUEST, isRead } from '../lifecycle/bookings.ts'
 
 export class MemoryBookings {
   readonly #all = new Map<string, Booked>()

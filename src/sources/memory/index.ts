@@ -2,10 +2,10 @@
  * The memory backend: queues that live as long as the backend object, in this process.
  */
 import type { SchedulerLike } from 'rxjs'
-import type { Backend } from '../../contract/driver/driver.js'
-import { defaultScheduler } from '../../contract/runtime/default-scheduler.js'
-import { checkOptions, has } from '../../contract/validation/check-options.js'
-import { MemoryBackend } from './backend.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { defaultScheduler } from '../../contract/runtime/default-scheduler.ts'
+import { checkOptions, has } from '../../contract/validation/check-options.ts'
+import { MemoryBackend } from './backend.ts'
 
 /** Options of {@link memoryBackend}. */
 export interface MemoryBackendOptions {

@@ -2,11 +2,11 @@
  * The history of one queue in memory. Each message links to the one before it with the same id, and with the same key.
  */
 
-import type { StoredFinished } from '../../contract/driver/driver.js'
-import { sizeOf } from '../../contract/settings/ceilings.js'
-import type { HistoryFilter, HistoryStore } from '../lifecycle/history.js'
-import { type CountedRange, type Measure, MeasuredHistory } from '../lifecycle/measured-history.js'
-import { sizeOfLog } from '../lifecycle/message.js'
+import type { StoredFinished } from '../../contract/driver/driver.ts'
+import { sizeOf } from '../../contract/settings/ceilings.ts'
+import type { HistoryFilter, HistoryStore } from '../lifecycle/history.ts'
+import { type CountedRange, type Measure, MeasuredHistory } from '../lifecycle/measured-history.ts'
+import { sizeOfLog } from '../lifecycle/message.ts'
 
 interface Entry {
   readonly message: StoredFinished

@@ -1,6 +1,6 @@
-import type { KeyLimits, KeyLimitsEntry } from '../../contract/driver/driver.js'
-import { SortedList } from '../backend/sorted-list.js'
-import type { KeyLimitStore } from '../lifecycle/key-limits.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../contract/driver/driver.ts'
+import { SortedList } from '../backend/sorted-list.ts'
+import type { KeyLimitStore } from '../lifecycle/key-limits.ts'
 
 /** The limits of the keys of a queue in memory. */
 export class MemoryKeyLimits implements KeyLimitStore {

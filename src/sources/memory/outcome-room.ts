@@ -1,9 +1,9 @@
 /**
  * Shares a third of the heap among the outcomes of all queues in memory. The twin is `Outcomes.make_room` on Redis.
  */
-import { maxHeapBytes } from '../../contract/runtime/heap.js'
-import { FREE_SHARE } from '../lifecycle/counters.js'
-import type { Message } from '../lifecycle/message.js'
+import { maxHeapBytes } from '../../contract/runtime/heap.ts'
+import { FREE_SHARE } from '../lifecycle/counters.ts'
+import type { Message } from '../lifecycle/message.ts'
 
 const SHARE_OF_HEAP = 1 / 3
 /** A queue keeps so many outcomes in any case. */

@@ -1,10 +1,10 @@
 /**
  * The verb `findHeads` in SQL. The shared lifecycle would fetch each row that it searches.
  */
-import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.js'
-import { startOf } from '../lifecycle/administration.js'
-import type { Database } from './connection/database.js'
-import { fromText, toText } from './working-set/rows.js'
+import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.ts'
+import { startOf } from '../lifecycle/administration.ts'
+import type { Database } from './connection/database.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 /** The columns of `positionIn`, and a condition that lets the search use an index. */
 export const LISTS = {

@@ -1,11 +1,11 @@
 /**
  * Lists the limits of single keys. `millrace copy` uses this list, so it is a read-only statement, as those of `copying.ts` are.
  */
-import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.js'
-import { pageOfKeyLimits } from '../lifecycle/key-limits.js'
-import type { Database } from './connection/database.js'
-import { FIRST_KEY_LIMITS_REVISION } from './sql/schema.js'
-import { fromText, toText } from './working-set/rows.js'
+import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
+import { pageOfKeyLimits } from '../lifecycle/key-limits.ts'
+import type { Database } from './connection/database.ts'
+import { FIRST_KEY_LIMITS_REVISION } from './sql/schema.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 export async function listKeyLimits(
   database: Database,

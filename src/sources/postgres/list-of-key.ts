@@ -1,12 +1,12 @@
 /**
  * The verb `listOfKey`. A plain statement finds the ids, so it also works in a schema that lacks the index of delayed messages.
  */
-import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.js'
-import { cutPage, startOf, storedMessage } from '../lifecycle/administration.js'
-import type { QueueStore } from '../lifecycle/queue-store.js'
-import type { Database } from './connection/database.js'
-import { IS_DELAYED_WITH_KEY } from './sql/tables.js'
-import { fromText, toText } from './working-set/rows.js'
+import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.ts'
+import { cutPage, startOf, storedMessage } from '../lifecycle/administration.ts'
+import type { QueueStore } from '../lifecycle/queue-store.ts'
+import type { Database } from './connection/database.ts'
+import { IS_DELAYED_WITH_KEY } from './sql/tables.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 export interface Search {
   readonly key: string

@@ -3,11 +3,11 @@
  *
  * A plain statement finds the ids, so a listing needs no migration.
  */
-import type { Paged, StoredDeadLetter } from '../../contract/driver/driver.js'
-import { pageOfDeadLetters } from '../lifecycle/administration.js'
-import type { QueueStore } from '../lifecycle/queue-store.js'
-import type { Database } from './connection/database.js'
-import { fromText, toText } from './working-set/rows.js'
+import type { Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
+import { pageOfDeadLetters } from '../lifecycle/administration.ts'
+import type { QueueStore } from '../lifecycle/queue-store.ts'
+import type { Database } from './connection/database.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 type Death = readonly [id: string, number: number]
 

@@ -1,8 +1,8 @@
 /**
  * The verb `pausedKeys`, as a plain statement.
  */
-import type { Database } from './connection/database.js'
-import { fromText, toText } from './working-set/rows.js'
+import type { Database } from './connection/database.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 export async function findPausedKeys(database: Database, queue: string, limit: number): Promise<string[]> {
   const statement = `SELECT to_json(key) FROM ${database.schema}.key_queues

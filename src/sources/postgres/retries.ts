@@ -1,7 +1,7 @@
 /**
  * The verbs `retries` and `countRetries`. Plain statements find the rows, so both also work in a schema that lacks the index.
  */
-import type { Paged, StoredMessage } from '../../contract/driver/driver.js'
+import type { Paged, StoredMessage } from '../../contract/driver/driver.ts'
 import {
   boundedCount,
   MAX_COUNTED_RETRIES,
@@ -10,13 +10,13 @@ import {
   type RetryPage,
   type RetryState,
   type SeenRetry,
-} from '../../contract/driver/waiting-retries.js'
-import { startOf } from '../lifecycle/administration.js'
-import type { QueueStore } from '../lifecycle/queue-store.js'
-import { findRetry, pageOfRetries } from '../lifecycle/retries.js'
-import type { Database } from './connection/database.js'
-import { WAITS_FOR_RETRY } from './sql/tables.js'
-import { fromText, toText } from './working-set/rows.js'
+} from '../../contract/driver/waiting-retries.ts'
+import { startOf } from '../lifecycle/administration.ts'
+import type { QueueStore } from '../lifecycle/queue-store.ts'
+import { findRetry, pageOfRetries } from '../lifecycle/retries.ts'
+import type { Database } from './connection/database.ts'
+import { WAITS_FOR_RETRY } from './sql/tables.ts'
+import { fromText, toText } from './working-set/rows.ts'
 
 interface FoundRetry extends SeenRetry {
   readonly arrival: number

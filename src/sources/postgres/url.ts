@@ -10,7 +10,7 @@ import {
   storeOf,
   unwrapped,
   wrongKind,
-} from '../backend/store-url.js'
+} from '../backend/store-url.ts'
 
 /** Not `schema`, because Prisma's URLs use that for the application's own tables. */
 export const SCHEMA_PARAMETER = 'millraceSchema'

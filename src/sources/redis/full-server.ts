@@ -3,8 +3,8 @@
  *
  * A queue checks its outcomes only during its own calls. So those of a quiet queue would otherwise keep new messages out for an hour.
  */
-import { inBackground } from '../../contract/runtime/background.js'
-import { type Clock, waitAtMost } from '../../contract/runtime/clock.js'
+import { inBackground } from '../../contract/runtime/background.ts'
+import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
 
 /** The longest wait of an enqueue. The scan for the names of the queues can take longer. */
 const MAX_WAIT_MS = 2_000

@@ -3,7 +3,7 @@
  * keeps all keys of a queue, or of all queues with one tag, in one slot. The groups of a topic have its tag:
  * `millrace:{@topic/news}/mail:`.
  */
-import { topicOf } from '../../contract/reserved/names.js'
+import { topicOf } from '../../contract/reserved/names.ts'
 
 /** The format of a queue. */
 export const VERSION = 5

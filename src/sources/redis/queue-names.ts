@@ -7,9 +7,9 @@
  *
  * The set lies in a slot of its own in a cluster, so the script cannot write it.
  */
-import { BackendError } from '../../contract/errors/errors.js'
-import type { Argument, RedisClient } from './client.js'
-import type { Connection } from './connection/connection.js'
+import { BackendError } from '../../contract/errors/errors.ts'
+import type { Argument, RedisClient } from './client.ts'
+import type { Connection } from './connection/connection.ts'
 import {
   type KeySpace,
   namesKeyOf,
@@ -19,7 +19,7 @@ import {
   prefixOf,
   queueKeys,
   SUFFIXES,
-} from './keys.js'
+} from './keys.ts'
 
 /** How many keys one `SCAN` reads, and how many names one command takes. The server does nothing else in the meantime. */
 const AT_ONCE = 1_000

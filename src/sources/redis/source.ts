@@ -13,8 +13,8 @@
  *   assemble.ts     puts them together, checks each name, and formats the integers of commands
  */
 import { readdirSync, readFileSync } from 'node:fs'
-import { assemble, type LuaFile } from './lua/assemble.js'
-import { COMMANDS, CONSTANTS } from './lua/constants.js'
+import { assemble, type LuaFile } from './lua/assemble.ts'
+import { COMMANDS, CONSTANTS } from './lua/constants.ts'
 
 const FOLDER = new URL('./lua/', import.meta.url)
 

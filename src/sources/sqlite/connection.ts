@@ -1,7 +1,7 @@
 /**
  * Opens the database of a backend at first use, with the settings that keep messages through a crash.
  */
-import type { Warn } from '../../contract/monitoring/warning-codes.js'
+import type { Warn } from '../../contract/monitoring/warning-codes.ts'
 import {
   BUILT_IN,
   installedSqlite,
@@ -12,13 +12,13 @@ import {
   type SqliteConstructor,
   type SqliteDatabase,
   Statements,
-} from './database.js'
-import { DiskReserve } from './file/disk-reserve.js'
-import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.js'
-import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
-import { markAsHeld, refuseSecondPackage } from './file/second-package.js'
-import { hasWalResetBug } from './file/wal-reset-bug.js'
-import { checkVersion, prepareTables, usableVersionOf } from './schema.js'
+} from './database.ts'
+import { DiskReserve } from './file/disk-reserve.ts'
+import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.ts'
+import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.ts'
+import { markAsHeld, refuseSecondPackage } from './file/second-package.ts'
+import { hasWalResetBug } from './file/wal-reset-bug.ts'
+import { checkVersion, prepareTables, usableVersionOf } from './schema.ts'
 
 const CACHE_KIB = 16_384
 const FACTS = 'SELECT sqlite_version() AS version, page_size AS pageBytes FROM pragma_page_size'

@@ -3,8 +3,8 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors/errors.js'
-import { diskOf, ReserveError } from './file/disk.js'
+import { BackendError, BackendUnavailableError, MillraceError } from '../../contract/errors/errors.ts'
+import { diskOf, ReserveError } from './file/disk.ts'
 
 const NO_ROOM = 'has no room left on its disk'
 /** Even a read needs so much for the index of the log. */

@@ -15,16 +15,16 @@
  *   file/               notices a lost file or log, and keeps the log short
  *   database.ts         hides the differences between better-sqlite3 and `node:sqlite`
  */
-import type { Backend } from '../../contract/driver/driver.js'
-import { checkOptions, duration, oneOf } from '../../contract/validation/check-options.js'
-import { warnOfTarget } from '../backend/store-url.js'
-import { SqliteBackend } from './backend.js'
-import { type Durability, targetOf } from './connection.js'
-import type { SqliteDatabase } from './database.js'
-import { readDatabase } from './path.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { checkOptions, duration, oneOf } from '../../contract/validation/check-options.ts'
+import { warnOfTarget } from '../backend/store-url.ts'
+import { SqliteBackend } from './backend.ts'
+import { type Durability, targetOf } from './connection.ts'
+import type { SqliteDatabase } from './database.ts'
+import { readDatabase } from './path.ts'
 
-export type { Durability } from './connection.js'
-export type { SqliteDatabase, SqliteStatement } from './database.js'
+export type { Durability } from './connection.ts'
+export type { SqliteDatabase, SqliteStatement } from './database.ts'
 
 /** Options of {@link sqliteBackend}. */
 export interface SqliteBackendOptions {

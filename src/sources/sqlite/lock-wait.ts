@@ -5,7 +5,7 @@
  */
 import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers'
-import { isBusy } from './errors.js'
+import { isBusy } from './errors.ts'
 
 /** The first and the longest pause between two tries to get the lock. */
 const FIRST_PAUSE_MS = 1

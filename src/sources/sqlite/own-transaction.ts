@@ -1,16 +1,16 @@
 /**
  * Enqueues, acks and cancels on a connection of the caller, inside its transaction.
  */
-import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver/driver.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
-import type { Operation } from '../backend/store-driver.js'
-import { badTarget } from '../backend/store-url.js'
-import { proposeSettings, readPayload } from '../lifecycle/administration.js'
-import { cancelAsAsked } from '../lifecycle/cancelling.js'
-import { planEnqueue } from '../lifecycle/enqueueing.js'
-import { settle } from '../lifecycle/settling.js'
-import { runWithUpkeep } from '../lifecycle/upkeep.js'
-import type { Connection, Target } from './connection.js'
+import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver/driver.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
+import type { Operation } from '../backend/store-driver.ts'
+import { badTarget } from '../backend/store-url.ts'
+import { proposeSettings, readPayload } from '../lifecycle/administration.ts'
+import { cancelAsAsked } from '../lifecycle/cancelling.ts'
+import { planEnqueue } from '../lifecycle/enqueueing.ts'
+import { settle } from '../lifecycle/settling.ts'
+import { runWithUpkeep } from '../lifecycle/upkeep.ts'
+import type { Connection, Target } from './connection.ts'
 import {
   hasTransaction,
   inTransaction,
@@ -20,11 +20,11 @@ import {
   rollBack,
   type SqliteDatabase,
   Statements,
-} from './database.js'
-import { asBackendError } from './errors.js'
-import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.js'
-import { prepareTables } from './schema.js'
-import { Transaction } from './transaction.js'
+} from './database.ts'
+import { asBackendError } from './errors.ts'
+import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.ts'
+import { prepareTables } from './schema.ts'
+import { Transaction } from './transaction.ts'
 
 const NO_TRANSACTION = 'must be in an open transaction, or no rollback could undo the ack. Without one, call ack()'
 

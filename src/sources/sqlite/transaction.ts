@@ -3,10 +3,10 @@
  * run again in a new one.
  */
 import { performance } from 'node:perf_hooks'
-import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.js'
-import type { Statements } from './database.js'
-import { checkVersion } from './schema.js'
-import { SqliteQueue } from './statements/sqlite-queue.js'
+import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.ts'
+import type { Statements } from './database.ts'
+import { checkVersion } from './schema.ts'
+import { SqliteQueue } from './statements/sqlite-queue.ts'
 
 /**
  * Reads the clock of the host, which is the same for all processes that share the file. SQLite reads it, so a process

@@ -1,8 +1,8 @@
 /** The fixture that an adapter's author gives to `brokerConformance`, and the probe with which the scenarios read a queue. */
 import { ok } from 'node:assert'
-import { checkMessages } from '../../broker/answers.js'
-import type { Broker, BrokerMessage } from '../../broker/broker.js'
-import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.js'
+import { checkMessages } from '../../broker/answers.ts'
+import type { Broker, BrokerMessage } from '../../broker/broker.ts'
+import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.ts'
 
 /** A message as a producer in any language may send it. */
 export interface OddMessage {

@@ -1,8 +1,8 @@
 /** A TCP proxy between a client and its broker, which delays what the broker sends. It never drops or reorders a byte. */
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
-import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.js'
-import type { BrokerAddress } from './fixture.js'
+import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.ts'
+import type { BrokerAddress } from './fixture.ts'
 
 /** A slow link passes an answer on in pieces, as a network does. */
 const PIECE_BYTES = 16_384

@@ -1,11 +1,11 @@
 /** Shows a test queue as a broker, so that marbles and sweeps can watch a broker source from the side of the store. */
-import type { Broker, DeliveryLimit } from '../../broker/broker.js'
-import type { Claim, ClaimReply } from '../../contract/driver/driver.js'
-import { SettlementUnknownError } from '../../contract/errors/errors.js'
-import { Alarm } from '../../contract/runtime/clock.js'
-import { onAbort } from '../../engine/async/signals.js'
-import { ACK, type Command, RELEASE } from '../../engine/claim/commands.js'
-import type { OpenQueue } from '../../engine/store/open-queue.js'
+import type { Broker, DeliveryLimit } from '../../broker/broker.ts'
+import type { Claim, ClaimReply } from '../../contract/driver/driver.ts'
+import { SettlementUnknownError } from '../../contract/errors/errors.ts'
+import { Alarm } from '../../contract/runtime/clock.ts'
+import { onAbort } from '../../engine/async/signals.ts'
+import { ACK, type Command, RELEASE } from '../../engine/claim/commands.ts'
+import type { OpenQueue } from '../../engine/store/open-queue.ts'
 
 interface QueueBrokerOptions {
   readonly limit?: DeliveryLimit | undefined

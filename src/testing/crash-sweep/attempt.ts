@@ -2,11 +2,11 @@
  * One attempt of a closure or of a task's handler, with its points: before it, around each of its effects, and after it.
  */
 
-import { partsOfStep } from '../../contract/reserved/names.js'
-import { inBackground } from '../../contract/runtime/background.js'
-import type { Clock } from '../../contract/runtime/clock.js'
-import type { Mistake } from './findings.js'
-import type { Way } from './plan.js'
+import { partsOfStep } from '../../contract/reserved/names.ts'
+import { inBackground } from '../../contract/runtime/background.ts'
+import type { Clock } from '../../contract/runtime/clock.ts'
+import type { Mistake } from './findings.ts'
+import type { Way } from './plan.ts'
 
 export const WORKFLOW_NAME = 'crash-sweep'
 

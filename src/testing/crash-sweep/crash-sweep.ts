@@ -12,11 +12,11 @@
  *   payments.ts        finds a second payment in the place of a failed one, and two payments with one key
  *   findings.ts        the error
  */
-import { supervised } from '../supervised.js'
-import { Case } from './case.js'
-import { type CrashFinding, errorOf } from './findings.js'
-import { type AnySweep, type CrashSweep, checkSweep } from './options.js'
-import { nameOf, type Plan, parsePlan, plansAfter } from './plan.js'
+import { supervised } from '../supervised.ts'
+import { Case } from './case.ts'
+import { type CrashFinding, errorOf } from './findings.ts'
+import { type AnySweep, type CrashSweep, checkSweep } from './options.ts'
+import { nameOf, type Plan, parsePlan, plansAfter } from './plan.ts'
 
 export interface CrashSweepReport {
   readonly cases: number

@@ -2,8 +2,8 @@
  * A backend as one process sees it. After the death of the process no call leaves, and no answer, hint or timer arrives.
  */
 import { filter, type SchedulerAction, type SchedulerLike } from 'rxjs'
-import type { Backend } from '../../contract/driver/driver.js'
-import { type Call, wrappedDriver } from '../faulty-backend.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import { type Call, wrappedDriver } from '../faulty-backend.ts'
 
 export function never(): Promise<never> {
   return new Promise(() => {})

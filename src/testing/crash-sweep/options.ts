@@ -1,9 +1,9 @@
 /**
  * The options of a crash sweep, and the helpers that its callbacks get.
  */
-import type { Delivery } from '../../contract/api/delivery.js'
-import type { QueueOptions } from '../../contract/api/queue.js'
-import { InvalidOptionError } from '../../contract/errors/errors.js'
+import type { Delivery } from '../../contract/api/delivery.ts'
+import type { QueueOptions } from '../../contract/api/queue.ts'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
 import {
   callable,
   checkOptions,
@@ -11,10 +11,10 @@ import {
   type Rule,
   type Rules,
   record,
-} from '../../contract/validation/check-options.js'
-import type { ConsumeOptions } from '../../sinks/consume.js'
-import type { Run, RunStatus, Task, Workflow, WorkflowOptions, WorkflowWorkOptions } from '../../workflow/index.js'
-import { parsePlan } from './plan.js'
+} from '../../contract/validation/check-options.ts'
+import type { ConsumeOptions } from '../../sinks/consume.ts'
+import type { Run, RunStatus, Task, Workflow, WorkflowOptions, WorkflowWorkOptions } from '../../workflow/index.ts'
+import { parsePlan } from './plan.ts'
 
 export type SweptFunction<I, O> = (run: Run, input: I) => O | PromiseLike<O>
 

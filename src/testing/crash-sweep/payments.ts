@@ -3,9 +3,9 @@
  *
  * Other effects may stay, so a text message in the place of a failed mail is no mistake, and neither is one mail for two steps.
  */
-import type { Attempt } from './attempt.js'
-import type { Effect } from './effects.js'
-import type { Mistake } from './findings.js'
+import type { Attempt } from './attempt.ts'
+import type { Effect } from './effects.ts'
+import type { Mistake } from './findings.ts'
 
 type Payment = Effect & { readonly attempt: Attempt }
 

@@ -3,7 +3,7 @@
  *
  * A case is deterministic. So each point that one case has passed is a chance for a further case to differ from it.
  */
-import { InvalidOptionError } from '../../contract/errors/errors.js'
+import { InvalidOptionError } from '../../contract/errors/errors.ts'
 
 /** `'stop'` and `'crash'` end the worker. `'fail'` fails a step and `'cancel'` cancels the run, so that its undos are due. */
 export type Way = 'stop' | 'crash' | 'fail' | 'cancel'

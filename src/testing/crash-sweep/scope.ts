@@ -5,8 +5,8 @@
  */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { createHash } from 'node:crypto'
-import { useVirtualDate } from '../virtual-date.js'
-import type { Attempt } from './attempt.js'
+import { useVirtualDate } from '../virtual-date.ts'
+import type { Attempt } from './attempt.ts'
 
 export interface Scope {
   readonly now: () => number

@@ -2,19 +2,19 @@
  * The parts of a case that outlive its workers: the time, the store, the effects, and the points that the run has passed.
  */
 import type { SchedulerAction, Subscription } from 'rxjs'
-import { inBackground } from '../../contract/runtime/background.js'
-import { clockOf, sleep } from '../../contract/runtime/clock.js'
-import { duration } from '../../contract/validation/check-options.js'
-import { MemoryBackend } from '../../sources/memory/backend.js'
-import { readCallSite } from '../../workflow/replay/stack.js'
-import { VirtualTime } from '../virtual-time.js'
-import type { Attempt } from './attempt.js'
-import { checkEffect, Effects } from './effects.js'
-import type { Mistake } from './findings.js'
-import type { FakeHelpers } from './options.js'
-import { type Plan, type Point, type Way, WORKER_ENDS } from './plan.js'
-import { type Scope, scopes, seededRandom } from './scope.js'
-import type { Trace } from './trace.js'
+import { inBackground } from '../../contract/runtime/background.ts'
+import { clockOf, sleep } from '../../contract/runtime/clock.ts'
+import { duration } from '../../contract/validation/check-options.ts'
+import { MemoryBackend } from '../../sources/memory/backend.ts'
+import { readCallSite } from '../../workflow/replay/stack.ts'
+import { VirtualTime } from '../virtual-time.ts'
+import type { Attempt } from './attempt.ts'
+import { checkEffect, Effects } from './effects.ts'
+import type { Mistake } from './findings.ts'
+import type { FakeHelpers } from './options.ts'
+import { type Plan, type Point, type Way, WORKER_ENDS } from './plan.ts'
+import { type Scope, scopes, seededRandom } from './scope.ts'
+import type { Trace } from './trace.ts'
 
 export const DAY_MS = 86_400_000
 /** A later timer counts as never. */

@@ -1,15 +1,15 @@
 /**
  * The writes of one transaction of an upgrade: messages in today's format, and the head that counts them.
  */
-import { isRequest } from '../../contract/reserved/names.js'
-import { DEFAULT_SETTINGS } from '../../contract/settings/settings.js'
-import { Messages } from '../../sources/etcd/keyspace/messages.js'
-import { Known, Plan } from '../../sources/etcd/plan.js'
-import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.js'
-import { type Counters, TOTALS } from '../../sources/lifecycle/counters.js'
-import { type Ending, type EndState, type Message, NEVER } from '../../sources/lifecycle/message.js'
-import { sortKeyOf } from '../../sources/lifecycle/order.js'
-import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.js'
+import { isRequest } from '../../contract/reserved/names.ts'
+import { DEFAULT_SETTINGS } from '../../contract/settings/settings.ts'
+import { Messages } from '../../sources/etcd/keyspace/messages.ts'
+import { Known, Plan } from '../../sources/etcd/plan.ts'
+import { type EndedPage, encode, type Head, type Keys } from '../../sources/etcd/records.ts'
+import { type Counters, TOTALS } from '../../sources/lifecycle/counters.ts'
+import { type Ending, type EndState, type Message, NEVER } from '../../sources/lifecycle/message.ts'
+import { sortKeyOf } from '../../sources/lifecycle/order.ts'
+import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.ts'
 
 export class Batch {
   /** Only collects writes, so it needs no holder and no leases. */

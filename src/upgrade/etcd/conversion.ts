@@ -13,9 +13,9 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { UnsupportedError } from '../../contract/errors/errors.js'
-import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings/settings.js'
-import type { EtcdClient, KeyValue, Op } from '../../sources/etcd/client/client.js'
+import { UnsupportedError } from '../../contract/errors/errors.ts'
+import { DEFAULT_SETTINGS, type SharedSettings } from '../../contract/settings/settings.ts'
+import type { EtcdClient, KeyValue, Op } from '../../sources/etcd/client/client.ts'
 import {
   decode,
   decodeHolder,
@@ -28,12 +28,12 @@ import {
   OLD_VERSION,
   VERSION,
   versionError,
-} from '../../sources/etcd/records.js'
-import { noChanges } from '../../sources/lifecycle/changes.js'
-import { newCounters } from '../../sources/lifecycle/counters.js'
-import { Batch } from './batch.js'
-import { frozen, isFrozen, isOld, type Listed, listAll, type Meta, parse, SIGNALS } from './old-format.js'
-import { readIndex, readKeys, readRange } from './reading.js'
+} from '../../sources/etcd/records.ts'
+import { noChanges } from '../../sources/lifecycle/changes.ts'
+import { newCounters } from '../../sources/lifecycle/counters.ts'
+import { Batch } from './batch.ts'
+import { frozen, isFrozen, isOld, type Listed, listAll, type Meta, parse, SIGNALS } from './old-format.ts'
+import { readIndex, readKeys, readRange } from './reading.ts'
 
 /** One transaction deals with at most so many ids, and with so many bytes unless it has only one id. */
 const MAX_IDS = 200

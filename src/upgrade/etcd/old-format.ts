@@ -8,9 +8,9 @@
  *
  * `t/`, `y/` and `p/` only help to find these. Today's format uses the same letters, but its values begin with a zero byte.
  */
-import type { SharedSettings } from '../../contract/settings/settings.js'
-import type { KeyValue } from '../../sources/etcd/client/client.js'
-import type { Keys } from '../../sources/etcd/records.js'
+import type { SharedSettings } from '../../contract/settings/settings.ts'
+import type { KeyValue } from '../../sources/etcd/client/client.ts'
+import type { Keys } from '../../sources/etcd/records.ts'
 import {
   type Ending,
   type EndState,
@@ -18,7 +18,7 @@ import {
   type Message,
   NO_BYTES,
   newMessage,
-} from '../../sources/lifecycle/message.js'
+} from '../../sources/lifecycle/message.ts'
 
 /** The letters of the keys that say where the messages are. */
 export const INDEX = ['c/', 'd/', 'e/', 'r/', 's/', 't/', 'x/', 'y/']

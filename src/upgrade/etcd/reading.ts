@@ -1,6 +1,6 @@
-import type { EtcdClient, KeyValue } from '../../sources/etcd/client/client.js'
-import { endOf, type Keys } from '../../sources/etcd/records.js'
-import { INDEX, isOld } from './old-format.js'
+import type { EtcdClient, KeyValue } from '../../sources/etcd/client/client.ts'
+import { endOf, type Keys } from '../../sources/etcd/records.ts'
+import { INDEX, isOld } from './old-format.ts'
 
 const ROWS_AT_ONCE = 1_000
 

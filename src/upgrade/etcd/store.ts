@@ -6,15 +6,15 @@
  *   old-format.ts   reads the old format
  *   reading.ts      reads keys and ranges
  */
-import { isRequest } from '../../contract/reserved/names.js'
-import type { EtcdBackend } from '../../sources/etcd/backend.js'
-import type { EtcdClient } from '../../sources/etcd/client/client.js'
-import { hasOldFormat } from '../../sources/etcd/keyspace/format.js'
-import { decode, type Head, Keys, OLD_VERSION, VERSION } from '../../sources/etcd/records.js'
-import type { FoundQueue, OldStore } from '../old-store.js'
-import { Conversion } from './conversion.js'
-import { listAll } from './old-format.js'
-import { readIndex, readKeys } from './reading.js'
+import { isRequest } from '../../contract/reserved/names.ts'
+import type { EtcdBackend } from '../../sources/etcd/backend.ts'
+import type { EtcdClient } from '../../sources/etcd/client/client.ts'
+import { hasOldFormat } from '../../sources/etcd/keyspace/format.ts'
+import { decode, type Head, Keys, OLD_VERSION, VERSION } from '../../sources/etcd/records.ts'
+import type { FoundQueue, OldStore } from '../old-store.ts'
+import { Conversion } from './conversion.ts'
+import { listAll } from './old-format.ts'
+import { readIndex, readKeys } from './reading.ts'
 
 export function oldStoreOf(backend: EtcdBackend): OldStore {
   const client = backend.openClient()

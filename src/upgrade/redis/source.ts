@@ -2,7 +2,7 @@
  * The text of the script that converts a queue. The build replaces this module by one with the finished text.
  */
 import { readFileSync } from 'node:fs'
-import { scriptWith } from '../../sources/redis/source.js'
+import { scriptWith } from '../../sources/redis/source.ts'
 
 const main = { name: 'convert.lua', text: readFileSync(new URL('./convert.lua', import.meta.url), 'utf8') }
 

@@ -1,14 +1,14 @@
 /**
  * Finds the queues of format 1 on a Redis server, and calls `convert.lua` for each until it is done.
  */
-import { BackendError, describeValue } from '../../contract/errors/errors.js'
-import type { RedisBackend } from '../../sources/redis/backend.js'
-import { refusalIn } from '../../sources/redis/calls/refusals.js'
-import { Script } from '../../sources/redis/calls/script.js'
-import { type Fields, fieldsIn, numberIn, textIn } from '../../sources/redis/calls/wire.js'
-import { keysOf, OLD_SUFFIX, OLD_VERSION, VERSION } from '../../sources/redis/keys.js'
-import { type FoundQueue, isReserved, type OldStore } from '../old-store.js'
-import { SOURCE } from './source.js'
+import { BackendError, describeValue } from '../../contract/errors/errors.ts'
+import type { RedisBackend } from '../../sources/redis/backend.ts'
+import { refusalIn } from '../../sources/redis/calls/refusals.ts'
+import { Script } from '../../sources/redis/calls/script.ts'
+import { type Fields, fieldsIn, numberIn, textIn } from '../../sources/redis/calls/wire.ts'
+import { keysOf, OLD_SUFFIX, OLD_VERSION, VERSION } from '../../sources/redis/keys.ts'
+import { type FoundQueue, isReserved, type OldStore } from '../old-store.ts'
+import { SOURCE } from './source.ts'
 
 /** The records, the payloads, the list of the upgrade, the sets of the states, and the settings. */
 const OLD_SUFFIXES = ['m', 'p', 'upgrade', ...['r', 'o', 'd', 'c', 't', 'x', 'e'], OLD_SUFFIX]

@@ -1,11 +1,11 @@
 /**
  * Finds the queues of an old file. The backend itself converts the file when it opens it, by `tables.ts`.
  */
-import type { SqliteBackend } from '../../sources/sqlite/backend.js'
-import type { SqliteDatabase } from '../../sources/sqlite/database.js'
-import { usableVersionOf, VERSION } from '../../sources/sqlite/schema.js'
-import type { OldStore } from '../old-store.js'
-import { inspectTables } from './tables.js'
+import type { SqliteBackend } from '../../sources/sqlite/backend.ts'
+import type { SqliteDatabase } from '../../sources/sqlite/database.ts'
+import { usableVersionOf, VERSION } from '../../sources/sqlite/schema.ts'
+import type { OldStore } from '../old-store.ts'
+import { inspectTables } from './tables.ts'
 
 export function oldStoreOf(backend: SqliteBackend): OldStore {
   const inspect = (database: SqliteDatabase) => {

@@ -4,9 +4,9 @@
  * The caller's transaction makes this all or nothing. An old process reads the version in each of its transactions, so it is
  * refused from then on. Its claims stay until their leases end.
  */
-import { sortKeyOf } from '../../sources/lifecycle/order.js'
-import { prepare, type SqliteDatabase } from '../../sources/sqlite/database.js'
-import { checkNames, type FoundQueue } from '../old-store.js'
+import { sortKeyOf } from '../../sources/lifecycle/order.ts'
+import { prepare, type SqliteDatabase } from '../../sources/sqlite/database.ts'
+import { checkNames, type FoundQueue } from '../old-store.ts'
 
 const INSPECT = `SELECT name, ready + delayed + claimed + dead AS messages, outcomes,
   (SELECT id FROM millrace_messages WHERE queue = q.id AND id GLOB '@request/*' AND state < 4) AS reservedId

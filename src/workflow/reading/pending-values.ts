@@ -1,10 +1,10 @@
 /**
  * Finds the values that are stored for open steps, and that no worker has seen.
  */
-import type { Records } from '../records.js'
-import type { SentValue } from '../steps/waits.js'
-import { postedId, sentIds, valueIdOfStep } from '../stored/record.js'
-import { type Step, valueNamesOf } from '../stored/step.js'
+import type { Records } from '../records.ts'
+import type { SentValue } from '../steps/waits.ts'
+import { postedId, sentIds, valueIdOfStep } from '../stored/record.ts'
+import { type Step, valueNamesOf } from '../stored/step.ts'
 
 /** A posted value may have any id, so only a listing finds it. */
 const READY_SAMPLE = 100

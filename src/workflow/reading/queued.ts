@@ -1,9 +1,9 @@
 /**
  * Says why a run is queued.
  */
-import type { Explanation } from '../../contract/driver/driver.js'
-import type { Host } from '../stored/host.js'
-import { hasBegun, isQueued, type RunRecord } from '../stored/record.js'
+import type { Explanation } from '../../contract/driver/driver.ts'
+import type { Host } from '../stored/host.ts'
+import { hasBegun, isQueued, type RunRecord } from '../stored/record.ts'
 
 /** Why a run is waiting to start, or is waiting for a place in order to continue. */
 export interface Queued {

@@ -2,16 +2,16 @@
  * Finds what holds up the steps of a run in other queues and workflows. A record shows only that such a step is open. So this reads the
  * oldest open message or child run of each step, and the head of its queue if that message waits in line.
  */
-import { json } from '../../contract/codecs/codec.js'
-import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.js'
-import type { WholeDriver } from '../../contract/driver/whole-driver.js'
-import { OpenQueue } from '../../engine/store/open-queue.js'
-import { outageOf } from '../../engine/store/stored-wait.js'
-import type { ListedRun } from '../listing/list-reader.js'
-import type { Records } from '../records.js'
-import { oldestOpen } from '../steps/checks.js'
-import { Ids, type Read, type RunRecord } from '../stored/record.js'
-import { hasMessages, outageOfClosures, type Step } from '../stored/step.js'
+import { json } from '../../contract/codecs/codec.ts'
+import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
+import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
+import { OpenQueue } from '../../engine/store/open-queue.ts'
+import { outageOf } from '../../engine/store/stored-wait.ts'
+import type { ListedRun } from '../listing/list-reader.ts'
+import type { Records } from '../records.ts'
+import { oldestOpen } from '../steps/checks.ts'
+import { Ids, type Read, type RunRecord } from '../stored/record.ts'
+import { hasMessages, outageOfClosures, type Step } from '../stored/step.ts'
 
 /** A live worker takes a message much sooner. */
 export const UNTAKEN_MS = 5_000

@@ -1,11 +1,11 @@
 /**
  * Lists runs as `workflow.list` and the dashboard show them.
  */
-import type { Codec } from '../../contract/codecs/codec.js'
-import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '../listing/list-reader.js'
-import { listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.js'
-import { type RunSummary, summaryOf } from './status.js'
-import { readStepTroubles } from './step-troubles.js'
+import type { Codec } from '../../contract/codecs/codec.ts'
+import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '../listing/list-reader.ts'
+import { listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.ts'
+import { type RunSummary, summaryOf } from './status.ts'
+import { readStepTroubles } from './step-troubles.ts'
 
 export type ShownRun = ListedRun & { readonly summary: RunSummary }
 

@@ -4,10 +4,10 @@
  * Each watcher pulls at its own pace, so nothing piles up for a slow one. A store sends no hint for a new part of a history. So
  * watchers poll, the less often the longer the run has been quiet.
  */
-import type { Records } from '../records.js'
-import { Ids, type RunRecord, series } from '../stored/record.js'
-import type { PartCache } from './part-cache.js'
-import { readRecordWith } from './read-record.js'
+import type { Records } from '../records.ts'
+import { Ids, type RunRecord, series } from '../stored/record.ts'
+import type { PartCache } from './part-cache.ts'
+import { readRecordWith } from './read-record.ts'
 
 /** The delay between two polls is this share of the quiet time, within the bounds below. */
 const POLL_SHARE = 1 / 4

@@ -1,9 +1,9 @@
 /**
  * The answers of `run.changed`. The history records the first answer for each name, and that answer holds for the whole run.
  */
-import { describeValue } from '../../contract/errors/errors.js'
-import { type Changed, NEVER } from '../stored/events.js'
-import type { History } from '../stored/history.js'
+import { describeValue } from '../../contract/errors/errors.ts'
+import { type Changed, NEVER } from '../stored/events.ts'
+import type { History } from '../stored/history.ts'
 
 export class Changes {
   readonly #answers = new Map<string, boolean>()

@@ -8,7 +8,7 @@
  * it, or the handler of another promise of the function. All other promises stay as they are.
  */
 import v8 from 'node:v8'
-import { isCalledByRace } from './stack.js'
+import { isCalledByRace } from './stack.ts'
 
 const MAX_REJECTIONS = 1_000
 

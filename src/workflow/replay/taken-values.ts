@@ -1,9 +1,9 @@
 /**
  * Finds the values that a wait has taken, and that the function never sees: the wait has lost a race, or no code awaits it.
  */
-import { valueNamesOf } from '../stored/step.js'
-import type { Call } from './calls.js'
-import { type FunctionPromises, isValueUsed, type Link } from './promises.js'
+import { valueNamesOf } from '../stored/step.ts'
+import type { Call } from './calls.ts'
+import { type FunctionPromises, isValueUsed, type Link } from './promises.ts'
 
 interface Wait {
   readonly call: Call

@@ -1,14 +1,14 @@
 /**
  * Takes a run from its first record to its begin. In between it may wait for its delay and its turn: see `places.ts`.
  */
-import type { Delivery } from '../../contract/api/delivery.js'
-import type { Claim } from '../../contract/driver/driver.js'
-import type { Activation } from '../activation/activation.js'
-import { markEndOfWait } from '../steps/waits.js'
-import type { Host } from '../stored/host.js'
-import { isQueued, openMarker, type RunRecord } from '../stored/record.js'
-import { isStartAgain } from './again.js'
-import { setInput } from './ending.js'
+import type { Delivery } from '../../contract/api/delivery.ts'
+import type { Claim } from '../../contract/driver/driver.ts'
+import type { Activation } from '../activation/activation.ts'
+import { markEndOfWait } from '../steps/waits.ts'
+import type { Host } from '../stored/host.ts'
+import { isQueued, openMarker, type RunRecord } from '../stored/record.ts'
+import { isStartAgain } from './again.ts'
+import { setInput } from './ending.ts'
 
 /** Adds what only the message of a first record knows: its headers, and the end and the bound of its delay. */
 export async function completeFirstRecord(

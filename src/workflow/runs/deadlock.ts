@@ -4,12 +4,12 @@
  * A run waits for its children, and a queued run waits for the runs whose places hold it back. The search follows both, through
  * all workflows.
  */
-import { json } from '../../contract/codecs/codec.js'
-import type { WholeDriver } from '../../contract/driver/whole-driver.js'
-import type { Activation } from '../activation/activation.js'
-import { oldestOpen } from '../steps/checks.js'
-import { Ids, type Read, type RunRecord } from '../stored/record.js'
-import { turnsQueueOf } from '../turns.js'
+import { json } from '../../contract/codecs/codec.ts'
+import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
+import type { Activation } from '../activation/activation.ts'
+import { oldestOpen } from '../steps/checks.ts'
+import { Ids, type Read, type RunRecord } from '../stored/record.ts'
+import { turnsQueueOf } from '../turns.ts'
 
 /** In a circle, all runs with a place wait. So a few of them show the circle. */
 const PLACES_SEARCHED = 25

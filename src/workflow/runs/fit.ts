@@ -1,11 +1,11 @@
 /**
  * Decides whether the code of this worker can take a run on, and whether a cancelled run may end without such code.
  */
-import { describeValue } from '../../contract/errors/errors.js'
-import type { Replay } from '../replay/replay.js'
-import type { History } from '../stored/history.js'
-import { isCancelledByPerson, type RunRecord } from '../stored/record.js'
-import { hasEffects } from '../stored/step.js'
+import { describeValue } from '../../contract/errors/errors.ts'
+import type { Replay } from '../replay/replay.ts'
+import type { History } from '../stored/history.ts'
+import { isCancelledByPerson, type RunRecord } from '../stored/record.ts'
+import { hasEffects } from '../stored/step.ts'
 
 export interface Misfit {
   readonly error: unknown

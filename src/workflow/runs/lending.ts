@@ -9,13 +9,13 @@
  * Such a child is an *heir*: its place keeps the same runs out as that of its parent. A parent that steps aside for any other run
  * queues again at once, and then its ticket keeps the new runs of its key out.
  */
-import type { Activation } from '../activation/activation.js'
-import { unreported } from '../steps/checks.js'
-import type { RunRecord } from '../stored/record.js'
-import type { Step } from '../stored/step.js'
-import { passedPlaceMessage } from '../turns.js'
-import { type FoundRun, findHeldRun, holdsBack } from './deadlock.js'
-import { CHILDREN_WATCHED, isUnderWay, leavePlace, queueUp } from './places.js'
+import type { Activation } from '../activation/activation.ts'
+import { unreported } from '../steps/checks.ts'
+import type { RunRecord } from '../stored/record.ts'
+import type { Step } from '../stored/step.ts'
+import { passedPlaceMessage } from '../turns.ts'
+import { type FoundRun, findHeldRun, holdsBack } from './deadlock.ts'
+import { CHILDREN_WATCHED, isUnderWay, leavePlace, queueUp } from './places.ts'
 
 /** When a run with a place first searches for a circle of waits. */
 const FIRST_CHECK_MS = 1_000

@@ -8,16 +8,16 @@
  * The run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So a crash
  * between the two never lets a run work without a place. `lending.ts` decides when a run steps aside.
  */
-import type { CarriedMessage } from '../../contract/driver/driver.js'
-import { partsOfStep, WORKFLOW } from '../../contract/reserved/names.js'
-import { newSecret } from '../../contract/runtime/secret.js'
-import type { Activation } from '../activation/activation.js'
-import type { WorkerCallOptions } from '../records.js'
-import type { Call } from '../replay/calls.js'
-import type { Host } from '../stored/host.js'
-import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.js'
-import { hasEffects } from '../stored/step.js'
-import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.js'
+import type { CarriedMessage } from '../../contract/driver/driver.ts'
+import { partsOfStep, WORKFLOW } from '../../contract/reserved/names.ts'
+import { newSecret } from '../../contract/runtime/secret.ts'
+import type { Activation } from '../activation/activation.ts'
+import type { WorkerCallOptions } from '../records.ts'
+import type { Call } from '../replay/calls.ts'
+import type { Host } from '../stored/host.ts'
+import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.ts'
+import { hasEffects } from '../stored/step.ts'
+import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.ts'
 
 /** A waiting run wakes so often. It then replaces a deleted ticket. */
 export const RECHECK_MS = 3_600_000

@@ -3,10 +3,10 @@
  *
  * Each sort of step has room of its own. Otherwise a deadline would wait behind the very steps that it must end.
  */
-import type { Call } from '../replay/calls.js'
-import type { Replay } from '../replay/replay.js'
-import { MAX_OPEN_STEPS, MAX_SLEEP_NAME_BYTES } from '../stored/limits.js'
-import { hasEffects, type Step, valueNamesOf } from '../stored/step.js'
+import type { Call } from '../replay/calls.ts'
+import type { Replay } from '../replay/replay.ts'
+import { MAX_OPEN_STEPS, MAX_SLEEP_NAME_BYTES } from '../stored/limits.ts'
+import { hasEffects, type Step, valueNamesOf } from '../stored/step.ts'
 
 export function callsWithRoom(replay: Replay, open: readonly Step[]): Call[] {
   const room = { work: MAX_OPEN_STEPS, wait: MAX_OPEN_STEPS, timedWait: MAX_OPEN_STEPS, sleep: MAX_SLEEP_NAME_BYTES }

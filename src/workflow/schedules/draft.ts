@@ -2,16 +2,16 @@
  * The checked arguments of `set`, and what the store gets of them.
  */
 
-import type { Entry } from '../../contract/api/queue.js'
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { LimitError } from '../../contract/errors/errors.js'
-import { WORKFLOW } from '../../contract/reserved/names.js'
-import { MAX_RECORD_BYTES, pack, type Recipient, type Records, recipientOf, tooLarge } from '../records.js'
-import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.js'
-import type { Definition, Schedule } from './store.js'
-import { slotId } from './target.js'
-import { Timetable } from './timetable.js'
-import { NEVER } from './timing.js'
+import type { Entry } from '../../contract/api/queue.ts'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { LimitError } from '../../contract/errors/errors.ts'
+import { WORKFLOW } from '../../contract/reserved/names.ts'
+import { MAX_RECORD_BYTES, pack, type Recipient, type Records, recipientOf, tooLarge } from '../records.ts'
+import { checkNamesOfRun, checkScheduleOptions, type ScheduleOptions, scheduleName, timingOf } from './options.ts'
+import type { Definition, Schedule } from './store.ts'
+import { slotId } from './target.ts'
+import { Timetable } from './timetable.ts'
+import { NEVER } from './timing.ts'
 
 /** Room in an ack for the cursor, the timetable and the ids. */
 const RESERVE_BYTES = 32 * 1024

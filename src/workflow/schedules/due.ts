@@ -1,8 +1,8 @@
 /**
  * Decides which of the due slots are sent, and why the others are not.
  */
-import type { SlotPolicy } from './options.js'
-import type { Timetable } from './timetable.js'
+import type { SlotPolicy } from './options.ts'
+import type { Timetable } from './timetable.ts'
 
 /** The slots from `firstAt` to `lastAt`, both included, get no message. */
 export interface Skipped {

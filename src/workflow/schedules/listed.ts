@@ -1,10 +1,10 @@
 /**
  * A schedule as the application sees it.
  */
-import type { Backend } from '../../contract/driver/driver.js'
-import type { ScheduleOptions } from './options.js'
-import type { Schedule } from './store.js'
-import { findOverlap } from './target.js'
+import type { Backend } from '../../contract/driver/driver.ts'
+import type { ScheduleOptions } from './options.ts'
+import type { Schedule } from './store.ts'
+import { findOverlap } from './target.ts'
 
 /** A schedule as `list` shows it. Times are epoch milliseconds by the store's clock. */
 export interface ListedSchedule {

@@ -4,7 +4,7 @@
  * Each timing counts from its `set` to the next one. So a change keeps the slots that were overdue then, and invents none.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { NEVER, type NextSlot, slotsOf, type Timing } from './timing.js'
+import { NEVER, type NextSlot, slotsOf, type Timing } from './timing.ts'
 
 /** A timing, and the instant after which it counts. */
 export interface Period {

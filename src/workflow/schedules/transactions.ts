@@ -4,11 +4,11 @@
  * A transaction cannot wait for a worker that holds the timer. So it ends that claim, and the store refuses the worker's ack.
  * The slots of that ack are still due, and the new timer has them.
  */
-import type { Cancel, NewMessage, SqlTransaction, StoredPayloads } from '../../contract/driver/driver.js'
-import { changesIn, changesWithin, notAtOnce } from '../../engine/delivery/own-transaction.js'
-import { inOrder } from '../../queue/enqueue-within.js'
-import type { Draft } from './draft.js'
-import { idsOf, type ScheduleStore } from './store.js'
+import type { Cancel, NewMessage, SqlTransaction, StoredPayloads } from '../../contract/driver/driver.ts'
+import { changesIn, changesWithin, notAtOnce } from '../../engine/delivery/own-transaction.ts'
+import { inOrder } from '../../queue/enqueue-within.ts'
+import type { Draft } from './draft.ts'
+import { idsOf, type ScheduleStore } from './store.ts'
 
 export async function setWithin(store: ScheduleStore, transaction: SqlTransaction, draft: Draft): Promise<void> {
   const [{ queue }, { queue: target }] = [store.records, draft.recipient]

@@ -1,12 +1,12 @@
 /**
  * The surroundings of an activation: its workflow, and its claim.
  */
-import type { Codec } from '../../contract/codecs/codec.js'
-import { DeliveryHandle } from '../../engine/delivery/delivery.js'
-import { Passage } from '../../engine/delivery/passage.js'
-import type { OpenQueue } from '../../engine/store/open-queue.js'
-import type { Records } from '../records.js'
-import type { Turns } from '../turns.js'
+import type { Codec } from '../../contract/codecs/codec.ts'
+import { DeliveryHandle } from '../../engine/delivery/delivery.ts'
+import { Passage } from '../../engine/delivery/passage.ts'
+import type { OpenQueue } from '../../engine/store/open-queue.ts'
+import type { Records } from '../records.ts'
+import type { Turns } from '../turns.ts'
 
 /** The parts of a workflow that all its activations share. */
 export interface Host {

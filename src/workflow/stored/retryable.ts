@@ -1,4 +1,4 @@
-import type { RunRecord } from './record.js'
+import type { RunRecord } from './record.ts'
 
 /** The work that a retry of an ended run repeats, or why there is none. */
 export function retryable(record: RunRecord): 'steps' | 'undos' | 'undone' | 'finished' {

@@ -1,10 +1,10 @@
 /**
  * The message with which an operator ends the wait of a closure.
  */
-import type { NewMessage } from '../../contract/driver/driver.js'
-import { escapePart, RUN } from '../../contract/reserved/names.js'
-import { messageForRun } from './record.js'
-import { postponementOf, type Step } from './step.js'
+import type { NewMessage } from '../../contract/driver/driver.ts'
+import { escapePart, RUN } from '../../contract/reserved/names.ts'
+import { messageForRun } from './record.ts'
+import { postponementOf, type Step } from './step.ts'
 
 export const WAKES = `${RUN}wake/`
 /** Names the wait by its end, so a late message leaves the step's next wait alone. A message from before 0.16.0 lacks it. */

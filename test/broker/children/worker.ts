@@ -1,8 +1,8 @@
 /** Reports each message that it has done, and hangs from the twentieth on. */
 import { consume } from 'millrace'
 import { brokerSource } from 'millrace/broker'
-import { ALL_RIGS } from '../../support/broker/rigs/all.js'
-import type { Rig } from '../../support/broker/rigs/rig.js'
+import { ALL_RIGS } from '../../support/broker/rigs/all.ts'
+import type { Rig } from '../../support/broker/rigs/rig.ts'
 
 const [name, port, queue = '', leaseMs] = process.argv.slice(2)
 const { broker } = await (ALL_RIGS.find((rig) => rig.name === name) as Rig).open(Number(port), queue, Number(leaseMs))

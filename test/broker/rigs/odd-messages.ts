@@ -2,9 +2,9 @@
 import { isUtf8 } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import type { OddMessage } from 'millrace/testing'
-import type { NatsQueue } from '../../support/broker/rigs/nats.js'
-import type { RigQueue } from '../../support/broker/rigs/rig.js'
-import type { SqsQueue } from '../../support/broker/rigs/sqs.js'
+import type { NatsQueue } from '../../support/broker/rigs/nats.ts'
+import type { RigQueue } from '../../support/broker/rigs/rig.ts'
+import type { SqsQueue } from '../../support/broker/rigs/sqs.ts'
 import { clients } from '../../support/clients/index.js'
 
 export function sendOdd(queue: RigQueue, port: number, name: string, message: OddMessage): Promise<boolean> {

@@ -14,9 +14,9 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { BehaviorSubject, map, of } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { readPipelines } from '../../../src/diagnosis/pipelines.js'
-import { pass } from '../../support/fake-clock.js'
-import { scene, UNAVAILABLE } from './scene.js'
+import { readPipelines } from '../../../src/diagnosis/pipelines.ts'
+import { pass } from '../../support/fake-clock.ts'
+import { scene, UNAVAILABLE } from './scene.ts'
 
 describe('the options', () => {
   it.each([

@@ -1,9 +1,9 @@
 /** `adaptive` beside failures, hanging calls, troubled tenants, and the features that leave lanes idle. */
 import { adaptive, mapPayload, mergeMap, pipe, RetryAfter, rateLimit, run, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { pass } from '../../support/fake-clock.js'
-import { CALL_MS, scene, UNAVAILABLE } from './scene.js'
+import { range } from '../../../conformance/wait.ts'
+import { pass } from '../../support/fake-clock.ts'
+import { CALL_MS, scene, UNAVAILABLE } from './scene.ts'
 
 const hang = () => new Promise(() => {})
 const refuse = () => pass(100).then(() => Promise.reject(UNAVAILABLE))

@@ -19,8 +19,8 @@ import {
 import { Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -19,9 +19,9 @@ import {
 } from 'millrace'
 import * as rx from 'rxjs'
 import { afterEach, aroundEach, expect, it } from 'vitest'
-import { inBackground } from '../../../src/contract/runtime/background.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
+import { inBackground } from '../../../src/contract/runtime/background.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 const tenant = new AsyncLocalStorage<string>()
 const seen: (string | undefined)[] = []

@@ -14,7 +14,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { stopAt, wait } from '../../support/pipelines.js'
+import { stopAt, wait } from '../../support/pipelines.ts'
 
 const WORDS = 20
 

@@ -14,9 +14,9 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { memoryQueue } from '../../support/queues.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 const NEVER = new Promise<never>(() => {})
 /** A lease of 300 ms is capped at 600 ms, and lost at 770 ms. */

@@ -6,8 +6,8 @@ import { type Delivery, type Flow, type MillraceWarning, merge, mergeMap, pipe, 
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { take } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { stopAt } from '../../support/pipelines.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { stopAt } from '../../support/pipelines.ts'
 
 type Rows = Flow<Delivery<number>>
 type Write = (delivery: Delivery<number>) => Promise<unknown>

@@ -2,9 +2,9 @@
 import { handle, merge, mergeMap, pipe } from 'millrace'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
-import { crashes } from '../../support/crashes.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
+import { crashes } from '../../support/crashes.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

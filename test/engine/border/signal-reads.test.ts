@@ -4,7 +4,7 @@ import { batch, batchSignal, drain, filter, handle, mapBatch, mergeMap, pipe, ru
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
 
 const READERS = {
   filter: filter(({ signal }) => !signal.aborted, { otherwise: 'requeue' }),

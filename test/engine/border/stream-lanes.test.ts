@@ -2,7 +2,7 @@
 import { type Delivery, toReadable } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const TRIP = { request: 1, reply: 1 }
 const latencies = { claim: TRIP, settle: TRIP }

@@ -1,8 +1,8 @@
 import { batch, collect, consume, type Delivery, deadLetter, json, mergeMap, pipe, Queue, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, filled, memoryQueue, queueOn } from '../../support/queues.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, filled, memoryQueue, queueOn } from '../../support/queues.ts'
 
 function schemaOf<T>(validate: (value: unknown) => { value: T } | Promise<{ value: T }>) {
   return { '~standard': { version: 1 as const, vendor: 'test', validate } }

@@ -3,9 +3,9 @@ import { consume, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
-import { wait } from '../../support/pipelines.js'
-import { inVirtualTime } from '../../support/workflow/world.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
+import { wait } from '../../support/pipelines.ts'
+import { inVirtualTime } from '../../support/workflow/world.ts'
 
 const never = () => new Promise<never>(() => {})
 

@@ -1,12 +1,12 @@
 import { consume, type Delivery, drain, mergeMap, pipe, Queue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { hinted } from '../../../conformance/hinted.js'
-import { eventsOf } from '../../support/events.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate } from '../../support/wait.js'
+import { hinted } from '../../../conformance/hinted.ts'
+import { eventsOf } from '../../support/events.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { gate } from '../../support/wait.ts'
 
 describe('leases while handling', () => {
   it('a handler that blocks the event loop for two leases has lost its message, and its ack is stale', () =>

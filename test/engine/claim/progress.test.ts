@@ -1,7 +1,7 @@
 import { consume } from 'millrace'
 import { aroundEach, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,7 +1,7 @@
 import { consume, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, expect, it, vi } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,8 +1,8 @@
 import { collect, consume, deadLetter, mergeMap, pipe, retryLater, run } from 'millrace'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue, queueOn } from '../../support/queues.js'
+import { eventsOf } from '../../support/events.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue, queueOn } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { memoryQueue } from '../../support/queues.js'
+import { memoryQueue } from '../../support/queues.ts'
 
 it('the warning after a break under await using names ack and release', async () => {
   const warnings: string[] = []

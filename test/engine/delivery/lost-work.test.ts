@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { concatMap, filter, flatMapPayload, mapParts, mapPayload, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import * as lostWork from '../../../src/engine/delivery/lost-work.js'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import * as lostWork from '../../../src/engine/delivery/lost-work.ts'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
 
 const [[, ...COLUMNS], ...ROWS] = readFileSync(
   new URL('../../../src/engine/delivery/lost-work.ts', import.meta.url),

@@ -4,9 +4,9 @@ import { brokerSource } from 'millrace/broker'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { pipelined } from '../../support/marbles/handlers.js'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, recorder } from '../../support/stages/calls.js'
+import { pipelined } from '../../support/marbles/handlers.ts'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, recorder } from '../../support/stages/calls.ts'
 
 const firstTwoEnd = ({ payload }) => (payload < 2 ? rx.timer(1 + payload) : rx.NEVER)
 const handler = (options) => [mergeMap(firstTwoEnd, options)]

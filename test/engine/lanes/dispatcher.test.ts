@@ -2,13 +2,13 @@
 
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { Channel } from '../../../src/engine/async/channel.js'
-import { Capacity } from '../../../src/engine/lanes/capacity.js'
-import { Dispatcher } from '../../../src/engine/lanes/dispatcher.js'
-import { Prefetch } from '../../../src/engine/lanes/prefetch.js'
-import { NO_DEMAND } from '../../../src/engine/source/demand.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { never } from '../../support/stages/calls.js'
+import { Channel } from '../../../src/engine/async/channel.ts'
+import { Capacity } from '../../../src/engine/lanes/capacity.ts'
+import { Dispatcher } from '../../../src/engine/lanes/dispatcher.ts'
+import { Prefetch } from '../../../src/engine/lanes/prefetch.ts'
+import { NO_DEMAND } from '../../../src/engine/source/demand.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { never } from '../../support/stages/calls.ts'
 
 const nextFrame = () => wait(1)
 

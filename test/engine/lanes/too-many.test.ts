@@ -2,7 +2,7 @@ import { adaptive, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { of } from 'rxjs'
 import { expect, it } from 'vitest'
-import { stopAt } from '../../support/pipelines.js'
+import { stopAt } from '../../support/pipelines.ts'
 
 it('each step refuses more lanes than a heap can hold', () =>
   marbles(async ({ testQueue }) => {

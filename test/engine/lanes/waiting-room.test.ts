@@ -1,9 +1,9 @@
 /** When a waiting room asks the store, and which claims it releases. */
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { clockOf } from '../../../src/contract/runtime/clock.js'
-import { WaitingRoom } from '../../../src/engine/lanes/waiting-room.js'
-import { numbers, wait } from '../../support/pipelines.js'
+import { clockOf } from '../../../src/contract/runtime/clock.ts'
+import { WaitingRoom } from '../../../src/engine/lanes/waiting-room.ts'
+import { numbers, wait } from '../../support/pipelines.ts'
 
 async function roomOf(helpers, owner, options = {}) {
   const { queue } = await numbers(helpers, 3, options)

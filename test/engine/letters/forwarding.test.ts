@@ -3,7 +3,7 @@ import { type Delivery, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { HandClock } from '../../support/sources/memory/harness.js'
+import { HandClock } from '../../support/sources/memory/harness.ts'
 
 const FORGETFUL = [{ retention: { outcomesMs: 0 } }, { retention: { maxOutcomes: 0 } }, { ephemeral: true }]
 

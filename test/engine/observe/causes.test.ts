@@ -14,7 +14,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { quiet, upTo } from '../../support/pipelines.js'
+import { quiet, upTo } from '../../support/pipelines.ts'
 
 const acks = mergeMap(() => {}, 1)
 const fail = () => Promise.reject(new Error('out of paper'))

@@ -1,6 +1,6 @@
 import { BackendError } from 'millrace'
 import { expect, it } from 'vitest'
-import { describeReason, topOfStack } from '../../../src/engine/observe/causes/describe.js'
+import { describeReason, topOfStack } from '../../../src/engine/observe/causes/describe.ts'
 
 it('describes an error with its causes, each once', () => {
   const refused = new Error('connect ECONNREFUSED 127.0.0.1:80')

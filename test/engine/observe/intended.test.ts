@@ -19,9 +19,9 @@ import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { NonRetryableError, type Run, Workflow } from 'millrace/workflow'
 import { concatMap, count, lastValueFrom } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { recordWarnings } from '../../support/marbles/warnings.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { recordWarnings } from '../../support/marbles/warnings.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 const SOURCES = join(import.meta.dirname, '../../../src')
 const TABLE = join('contract', 'monitoring', 'warning-codes.ts')

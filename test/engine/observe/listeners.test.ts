@@ -1,7 +1,7 @@
 import { mergeMap, pipe, type QueueSource, run } from 'millrace'
 import { firstValueFrom, map } from 'rxjs'
 import { expect, it } from 'vitest'
-import { memoryQueue } from '../../support/queues.js'
+import { memoryQueue } from '../../support/queues.ts'
 
 const LISTENERS: Readonly<Record<string, (source: QueueSource<string>) => void>> = {
   'firstValueFrom()': ({ events }) => void firstValueFrom(events),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { readCauses } from '../../../site/reference/warnings.js'
-import { CAUSES } from '../../../src/engine/observe/causes/index.js'
+import { readCauses } from '../../../site/reference/warnings.ts'
+import { CAUSES } from '../../../src/engine/observe/causes/index.ts'
 
 const causes = Object.entries(CAUSES).map(([name, { code }]) => ({ code, kind: `${code}:${name}` }))
 

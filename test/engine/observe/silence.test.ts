@@ -2,8 +2,8 @@
 import { oneAtATime, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { hang, type Plan, refuse, withDeployment } from '../../support/diagnosis/deployment.js'
-import { upTo, wait } from '../../support/pipelines.js'
+import { hang, type Plan, refuse, withDeployment } from '../../support/diagnosis/deployment.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
 
 async function warningsOf(plan: Partial<Plan>, deploys: number): Promise<string[]> {
   const kinds: string[] = []

@@ -3,8 +3,8 @@
 import { type Delivery, flatMapPayload, type MillraceWarning, pipe, type QueueSource, run } from 'millrace'
 import { buffer, map, NEVER, type Observable, of, mergeMap as rxMergeMap, withLatestFrom } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
 
 const payloadOf = async ({ payload }: Delivery<string>) => payload
 

@@ -1,9 +1,9 @@
 /** Programs that listen to nothing. Each problem causes one warning. */
 import { afterAll, describe, expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import type { Warned } from './children/warned.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import type { Warned } from './children/warned.ts'
 
 const warned = await bundled(new URL('children/warned.ts', import.meta.url))
 /** No server listens on this port. */

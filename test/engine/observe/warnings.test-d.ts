@@ -1,8 +1,8 @@
 import type { MillraceWarning } from 'millrace'
 import type { BackendOwner } from 'millrace/driver'
 import { expectTypeOf, it } from 'vitest'
-import type { Warn } from '../../../src/contract/monitoring/warning-codes.js'
-import type { Reporter } from '../../../src/engine/observe/reporter.js'
+import type { Warn } from '../../../src/contract/monitoring/warning-codes.ts'
+import type { Reporter } from '../../../src/engine/observe/reporter.ts'
 
 declare const warning: MillraceWarning
 

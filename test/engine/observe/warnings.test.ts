@@ -2,7 +2,7 @@ import { consume, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const DOWN = { faults: [{ verb: 'claim', kind: 'fail-request', times: 1_000 }] } as const
 const fail = () => Promise.reject(new Error('out of paper'))

@@ -17,9 +17,9 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { countRemembered } from '../../support/remembered.js'
-import { failsFirst, failuresOf, recorder, untilAborted } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { countRemembered } from '../../support/remembered.ts'
+import { failsFirst, failuresOf, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 const batchOf = (size: number) => batch({ size, withinMs: 1 })
 const membersOf = ({ calls }) => calls.map((call) => call.split('@')[0]).join(' ')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { healthOf } from '../../../src/engine/reports/health.js'
+import { healthOf } from '../../../src/engine/reports/health.ts'
 
 const QUIET = { succeeded: 0, failed: 0, failedInARow: 0, newFailures: 0 }
 

@@ -21,7 +21,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const save = (work, lanes: number, options = {}) => mergeMap(work, lanes, { name: 'save', ...options })
 const enrich = (ms: number, name = 'enrich') => mapPayload((n) => wait(ms).then(() => n), { concurrency: 1, name })

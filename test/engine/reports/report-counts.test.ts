@@ -25,10 +25,10 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { judge } from '../../../src/engine/reports/judgement.js'
-import { sumFigures } from '../../../src/engine/reports/sum.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { judge } from '../../../src/engine/reports/judgement.ts'
+import { sumFigures } from '../../../src/engine/reports/sum.ts'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 const stage = (name: string, work = (n) => n) => mapPayload(work, { concurrency: 1, name })
 const handler = (name: string, work = (_) => wait(1), options = {}) => mergeMap(work, 1, { name, ...options })

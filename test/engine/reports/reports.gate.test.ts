@@ -23,8 +23,8 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 const TRIP = { request: 5, reply: 5 }
 const FAR = { latencies: { claim: TRIP, settle: TRIP } }

@@ -2,8 +2,8 @@ import { batch, consume, mergeMap, pipe, type StandardSchemaV1 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { firstValueFrom, timer } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 const silentSchema: StandardSchemaV1<unknown, string> = {
   '~standard': { version: 1, vendor: 'test', validate: () => new Promise(() => {}) },

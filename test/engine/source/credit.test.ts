@@ -1,9 +1,9 @@
 import { pipe } from 'millrace'
 import { mergeMap as rxMergeMap } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate, tick, until } from '../../support/wait.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { gate, tick, until } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

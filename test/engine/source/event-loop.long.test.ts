@@ -4,7 +4,7 @@
 import { mergeMap, pipe, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { scaled } from '../../support/scale.js'
+import { scaled } from '../../support/scale.ts'
 
 /** Many times `FEW`. A consumer that never lets the loop run handles all of them before the first timer. */
 const MESSAGES = scaled(50_000)

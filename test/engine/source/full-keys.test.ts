@@ -2,13 +2,13 @@
 import { batch, broadcast, drain, type FlowReport, mapPayload, merge, mergeMap, pipe, route } from 'millrace'
 import * as rx from 'rxjs'
 import { aroundEach, expect, it } from 'vitest'
-import { put, skipping } from '../../../conformance/consumers/full-keys.js'
-import { MAX_SKIP_KEYS } from '../../../src/contract/settings/ceilings.js'
-import { FullKeys } from '../../../src/engine/source/full-keys.js'
-import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
-import { stopAt, upTo, wait } from '../../support/pipelines.js'
-import { memoryQueue, queueOn } from '../../support/queues.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { put, skipping } from '../../../conformance/consumers/full-keys.ts'
+import { MAX_SKIP_KEYS } from '../../../src/contract/settings/ceilings.ts'
+import { FullKeys } from '../../../src/engine/source/full-keys.ts'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.ts'
+import { stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { memoryQueue, queueOn } from '../../support/queues.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 aroundEach(onFakeClock)
 

@@ -14,7 +14,7 @@ import {
 import { marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const HOUR_MS = 3_600_000
 const timeoutMs = 48 * HOUR_MS

@@ -3,7 +3,7 @@ import { filter, handle, mergeMap, pipe, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, wait } from '../../support/pipelines.js'
+import { numbers, wait } from '../../support/pipelines.ts'
 
 it('the time in which a source was idle does not count as a stall', () =>
   marbles(async (helpers) => {

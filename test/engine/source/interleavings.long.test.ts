@@ -1,9 +1,9 @@
 /** Thousands of orders in which a consumer begins, a message arrives, and the consumer leaves. */
 import type { Queue } from 'millrace'
-import { scenario, waitingScenario } from '../../../conformance/kit.js'
-import { interleavings, receiver, type Show, subscriber, type Taker } from '../../../conformance/stopping/leaving.js'
-import { testInMemory } from '../../support/engine-scenarios.js'
-import { scaled } from '../../support/scale.js'
+import { scenario, waitingScenario } from '../../../conformance/kit.ts'
+import { interleavings, receiver, type Show, subscriber, type Taker } from '../../../conformance/stopping/leaving.ts'
+import { testInMemory } from '../../support/engine-scenarios.ts'
+import { scaled } from '../../support/scale.ts'
 
 function iterator(queue: Queue<number>, show: Show): Taker {
   const iteration = queue.source()[Symbol.asyncIterator]()

@@ -1,7 +1,7 @@
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { tick } from '../../support/wait.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { tick } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

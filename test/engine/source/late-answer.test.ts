@@ -2,7 +2,7 @@
 import { BackendUnavailableError } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const slow = (ms: number) => ({ latencies: { claim: `${ms}ms r` } })
 

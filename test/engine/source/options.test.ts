@@ -1,6 +1,6 @@
 import { InvalidOptionError, mergeMap, type SourceOptions } from 'millrace'
 import { expect, it } from 'vitest'
-import { memoryQueue } from '../../support/queues.js'
+import { memoryQueue } from '../../support/queues.ts'
 
 it.each([0, Number.NaN, Number.POSITIVE_INFINITY, -1, 1.5])(
   'a concurrency of %s throws an error that names the option',

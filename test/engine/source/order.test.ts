@@ -1,10 +1,10 @@
 import { concatMap, type Delivery, drain, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 describe('order and delays', () => {
   it('a message with a delay of thirty days comes after thirty days', () =>

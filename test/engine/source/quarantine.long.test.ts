@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { endLeases } from '../../support/end-leases.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { endLeases } from '../../support/end-leases.ts'
 
 const worker = await bundled(new URL('children/killed-worker.ts', import.meta.url))
 

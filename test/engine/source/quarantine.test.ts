@@ -2,12 +2,12 @@
 import { batch, consume, type Delivery, drain, mergeMap, pipe, RetryAfter, retryLater } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
-import { crash, frames } from '../../support/marbles/handlers.js'
-import { wait } from '../../support/pipelines.js'
-import { memoryQueue } from '../../support/queues.js'
+import { range } from '../../../conformance/wait.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.ts'
+import { crash, frames } from '../../support/marbles/handlers.ts'
+import { wait } from '../../support/pipelines.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 /** A handler that takes 5 frames, and notes how many claims the store holds in the middle of its work. */
 function watching(queue: TestQueue<string>) {

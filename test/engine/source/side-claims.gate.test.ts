@@ -4,9 +4,9 @@ import { batch, circuitBreaker, type Delivery, drain, mergeMap, pipe, type Queue
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, type Observable, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, pipelined, takes } from '../../support/marbles/handlers.js'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { scaled } from '../../support/scale.js'
+import { frames, pipelined, takes } from '../../support/marbles/handlers.ts'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { scaled } from '../../support/scale.ts'
 
 const BACKLOG = '(abcdefghijklmnopqrst)'
 /** The first claim fills eight lanes. The next two, for i to l and for m to p, take two frames and six. */

@@ -1,11 +1,11 @@
 import { mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { Consumption, takeRest, WAYS } from '../../support/marbles/cancelling.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate } from '../../support/wait.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { Consumption, takeRest, WAYS } from '../../support/marbles/cancelling.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { gate } from '../../support/wait.ts'
 
 it('a handler that ignores its cancel loses the message after the grace, and the stop counts it', () =>
   onFakeClock(async () => {

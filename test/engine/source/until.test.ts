@@ -1,8 +1,8 @@
 /** A source with `until` polls for its end. The longer it has waited, the less often it polls. */
 import { drain, merge, mergeMap, pipe, type Queue, run } from 'millrace'
 import { aroundEach, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { memoryQueue, queueOn } from '../../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { memoryQueue, queueOn } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

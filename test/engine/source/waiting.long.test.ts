@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
 
 const leftWaiting = await bundled(new URL('children/left-waiting.ts', import.meta.url))
 

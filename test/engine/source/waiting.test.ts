@@ -1,9 +1,9 @@
 import { getEventListeners } from 'node:events'
 import { BackendUnavailableError } from 'millrace'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate, tick } from '../../support/wait.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { gate, tick } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,8 +1,8 @@
 import { getEventListeners } from 'node:events'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
-import { tick } from '../../support/wait.js'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
+import { tick } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

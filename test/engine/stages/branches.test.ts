@@ -3,10 +3,10 @@ import { batch, concatMap, drain, merge, mergeMap, retryLater, route, run } from
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { crash } from '../../support/marbles/handlers.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, never, recorder } from '../../support/stages/calls.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { crash } from '../../support/marbles/handlers.ts'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, never, recorder } from '../../support/stages/calls.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 /** The idle branch has one lane, and lets the router claim six more messages. */
 const allTo = (busy) => route(() => 'busy', { busy, idle: rx.pipe(batch({ size: 6, withinMs: 1 }), concatMap(never)) })

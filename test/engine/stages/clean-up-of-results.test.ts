@@ -14,7 +14,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 /** Temporary files. Each operation takes 2 ms, and notes a file that is missing. */
 function disk() {

@@ -6,8 +6,8 @@ import { openTelemetry } from 'millrace/otel'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { quiet, upTo, wait } from '../../support/pipelines.js'
-import { gate } from '../../support/wait.js'
+import { quiet, upTo, wait } from '../../support/pipelines.ts'
+import { gate } from '../../support/wait.ts'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void

@@ -18,8 +18,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, never } from '../../support/stages/calls.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, never } from '../../support/stages/calls.ts'
 
 const sameKey = { by: () => 'a' }
 const OPERATORS = Object.entries({

@@ -1,10 +1,10 @@
 /** A handover plays the part of a consumer for the throttles and the readers downstream. */
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { clockOf } from '../../../src/contract/runtime/clock.js'
-import { Handover } from '../../../src/engine/stages/handover.js'
-import { numbers, wait } from '../../support/pipelines.js'
-import { claimedAt } from '../../support/stages/calls.js'
+import { clockOf } from '../../../src/contract/runtime/clock.ts'
+import { Handover } from '../../../src/engine/stages/handover.ts'
+import { numbers, wait } from '../../support/pipelines.ts'
+import { claimedAt } from '../../support/stages/calls.ts'
 
 async function handoverOf(helpers) {
   const { queue } = await numbers(helpers, 3)

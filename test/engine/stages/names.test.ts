@@ -15,7 +15,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, upTo, worker } from '../../support/pipelines.js'
+import { numbers, upTo, worker } from '../../support/pipelines.ts'
 
 const rows = (options = {}) => flatMapPayload(() => upTo(9), options)
 const check = (n: number) => (n === 7 ? Promise.reject(new Error('bad')) : Promise.resolve(n))

@@ -18,7 +18,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const rows = (count: number) => flatMapPayload(() => upTo(count))
 const download = () => mapPayload((n) => wait(100).then(() => n), { concurrency: 1 })

@@ -16,7 +16,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const ROUND_TRIP = { request: 5, reply: 5 }
 const enrich = (options = {}) => mapPayload((n: number) => wait(50).then(() => n), { concurrency: 8, ...options })

@@ -15,8 +15,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, never, recorder, untilAborted } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, never, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 /** Message `n` takes `ms[n]`. With a negative duration its call then fails. */
 const takes =

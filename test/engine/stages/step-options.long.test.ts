@@ -1,8 +1,8 @@
 import { mapPayload, pipe } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { worker } from '../../support/pipelines.js'
-import { STEPS } from './steps.js'
+import { worker } from '../../support/pipelines.ts'
+import { STEPS } from './steps.ts'
 
 it.each(['mapPayload', 'mapBatch', 'flatMapPayload', 'mapParts'])(
   '%s can be stopped at any instant while its lanes change',

@@ -3,8 +3,8 @@ import { concatMap, consume, drain, type Failure, forEach, mapPayload, pipe, ret
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { acks, STEPS } from './steps.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { acks, STEPS } from './steps.ts'
 
 const LONG = { maxFrames: 100_000 }
 

@@ -1,7 +1,7 @@
 import { batch, flatMapPayload, mapPayload, mergeMap, pipe, rateLimit } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 it("the steps of the README's pipeline leave no claim and ack no unsaved file, at any instant of a stop", () =>
   cancelSweep({

@@ -14,7 +14,7 @@ import {
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 describe('cancelSweep', () => {
   type Scenario = CancelSweep<string>['scenario']

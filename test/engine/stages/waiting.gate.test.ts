@@ -2,9 +2,9 @@
 import { batch, concatMap, drain, mapPayload, merge, mergeMap, pipe, retryLater, route, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { crash } from '../../support/marbles/handlers.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, recorder } from '../../support/stages/calls.js'
+import { crash } from '../../support/marbles/handlers.ts'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, recorder } from '../../support/stages/calls.ts'
 
 const clicks = (count) => (all) => pipe(all, batch({ size: 100, withinMs: 10 }), mergeMap(count, 2))
 const ordersAndClicks = (order, isClick = (_: number) => false, count = worker(1)) =>

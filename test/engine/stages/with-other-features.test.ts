@@ -21,10 +21,10 @@ import { marbles } from 'millrace/testing'
 import { Task, Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { asyncContext } from '../../support/async-context.js'
-import { backendOfTest } from '../../support/middleware/kit.js'
-import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../../support/otel/sdk.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { asyncContext } from '../../support/async-context.ts'
+import { backendOfTest } from '../../support/middleware/kit.ts'
+import { idOf, inSpan, parentOf, startSdk, tracesOf } from '../../support/otel/sdk.ts'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const double = () => mapPayload((n: number) => 2 * n, { concurrency: 2 })
 const split = () => flatMapPayload(upTo)

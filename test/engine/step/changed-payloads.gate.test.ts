@@ -14,8 +14,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { fileOf, listed, sorted } from '../../support/splits/kit.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { fileOf, listed, sorted } from '../../support/splits/kit.ts'
 
 const resumable = true
 const pricesOf = (count) => upTo(count).map((price) => ({ price }))

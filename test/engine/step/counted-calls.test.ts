@@ -2,8 +2,8 @@
 import { batch, type FlowReport, flatMapPayload, mapBatch, mergeMap, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { failsFirst } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { failsFirst } from '../../support/stages/calls.ts'
 
 /** Returns the figures of the first step for the first 100 ms. */
 async function figuresOf(queue, ...steps) {

@@ -3,8 +3,8 @@ import { batch, flatMapPayload, mapPayload, mergeMap, mergeMapSettled, Outage, o
 import { marbles } from 'millrace/testing'
 import { tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf, listed } from '../../support/splits/kit.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf, listed } from '../../support/splits/kit.ts'
 
 class Subscriber {
   isSubscribed = true

@@ -5,8 +5,8 @@ import { batch, collect, drain, mapBatch, mapParts, merge, mergeMap, mergeMapSet
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { recorder } from '../../support/stages/calls.ts'
 
 const batchOf = (size: number) => batch({ size, withinMs: 1 })
 const EMPTY = { until: 'empty' } as const

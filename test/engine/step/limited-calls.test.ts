@@ -19,8 +19,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.ts'
 
 const IDLE = { until: 'idle' } as const
 const byKey = () => rateLimit({ limit: 100, perMs: 100, by: () => 'a' })

@@ -15,8 +15,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 const concurrency = 8
 const done = () => mergeMap(() => {}, concurrency)

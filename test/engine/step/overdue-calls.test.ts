@@ -16,10 +16,10 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { block, onFakeClock } from '../../support/fake-clock.js'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { memoryQueue } from '../../support/queues.js'
-import { failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.js'
+import { block, onFakeClock } from '../../support/fake-clock.ts'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { memoryQueue } from '../../support/queues.ts'
+import { failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 const SOURCE = { until: 'empty', graceMs: 20 } as const
 const LIMIT = { timeoutMs: 10 }

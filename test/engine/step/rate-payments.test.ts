@@ -1,7 +1,7 @@
 /** The turns at the window of a `rateLimit`. */
 import { describe, expect, it, vi } from 'vitest'
-import { RatePayment, RateWindow, UNTIL_WOKEN, wake } from '../../../src/engine/step/rates/rate-window.js'
-import { HandClock } from '../../support/hand-clock.js'
+import { RatePayment, RateWindow, UNTIL_WOKEN, wake } from '../../../src/engine/step/rates/rate-window.ts'
+import { HandClock } from '../../support/hand-clock.ts'
 
 const windowOf = (limit: number, perMs = 100) => new RateWindow({ limit, perMs, burst: 1 }, 'free')
 

@@ -1,12 +1,12 @@
 /** A step remembers the messages that it has worked on, and the messages and keys that have failed. Each memory has a bound. */
 import { describe, expect, it } from 'vitest'
-import { Outliers } from '../../../src/engine/adaptive/outliers.js'
-import { RecentMap } from '../../../src/engine/async/recent-map.js'
-import { Outcomes } from '../../../src/engine/observe/outcomes.js'
-import { FailedBatches } from '../../../src/engine/recovery/batches/failed-batches.js'
-import { CANCELLED } from '../../../src/engine/step/call-end.js'
-import { countCall } from '../../../src/engine/step/counted-call.js'
-import { upTo } from '../../support/pipelines.js'
+import { Outliers } from '../../../src/engine/adaptive/outliers.ts'
+import { RecentMap } from '../../../src/engine/async/recent-map.ts'
+import { Outcomes } from '../../../src/engine/observe/outcomes.ts'
+import { FailedBatches } from '../../../src/engine/recovery/batches/failed-batches.ts'
+import { CANCELLED } from '../../../src/engine/step/call-end.ts'
+import { countCall } from '../../../src/engine/step/counted-call.ts'
+import { upTo } from '../../support/pipelines.ts'
 
 const members = (ids: Iterable<unknown>, deliveryCount = 1) =>
   [...ids].map((id) => ({ queue: 'orders', id, policies: {}, root: {}, held: { claim: { id, deliveryCount } } }))

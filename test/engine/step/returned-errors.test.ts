@@ -1,8 +1,8 @@
 import { batch, consume, mapBatch, mapPayload, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { type FaultyBackend, faultyBackend } from 'millrace/testing'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { loadDiagnosis } from '../../../src/diagnose.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { loadDiagnosis } from '../../../src/diagnose.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
 
 // The fake clock would not wait for this import.
 await loadDiagnosis()

@@ -3,8 +3,8 @@ import { type Backend, consume, type Middleware, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { afterAll, aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { gate } from '../../support/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { gate } from '../../support/wait.ts'
 
 const storage = new AsyncLocalStorage<string>()
 afterAll(() => storage.disable())

@@ -3,9 +3,9 @@ import { BackendUnavailableError, LimitError, Queue, type QueueOptions, Topic } 
 import { memoryBackend } from 'millrace/memory'
 import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { backendOn, freshPath } from '../../support/sources/sqlite/rig.js'
-import { gate, until } from '../../support/wait.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { backendOn, freshPath } from '../../support/sources/sqlite/rig.ts'
+import { gate, until } from '../../support/wait.ts'
 
 const NUMBERS = Array.from({ length: 20 }, (_, index) => index)
 

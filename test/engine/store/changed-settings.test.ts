@@ -1,7 +1,7 @@
 import { consume, Queue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 it.each([
   ['more', 4, ['retry', 'retry', 'retry', 'dead-letter']],

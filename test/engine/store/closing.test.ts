@@ -2,10 +2,10 @@ import { ClosedError, consume, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue, queueOn } from '../../support/queues.js'
-import { tick } from '../../support/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue, queueOn } from '../../support/queues.ts'
+import { tick } from '../../support/wait.ts'
 
 /** Uses a queue in every way but a stream. */
 async function use(queue: Queue<string>): Promise<unknown[]> {

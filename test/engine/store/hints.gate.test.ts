@@ -5,11 +5,11 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { interval } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { hinted } from '../../../conformance/hinted.js'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { queueOn } from '../../support/queues.js'
-import { tick } from '../../support/wait.js'
+import { hinted } from '../../../conformance/hinted.ts'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { queueOn } from '../../support/queues.ts'
+import { tick } from '../../support/wait.ts'
 
 /** How long a message may wait for the slow poll when no hint comes. */
 const POLL_MS = 2_000

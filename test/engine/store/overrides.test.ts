@@ -3,7 +3,7 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
 
 const rateOf = (limit: number, perMs = 1_000) => ({ rate: { limit, perMs } })
 

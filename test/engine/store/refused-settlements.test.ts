@@ -2,9 +2,9 @@
 import { BackendError, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
 
 it('a settlement that the store refuses leaves the message claimed', async () => {
   const { queue, backend } = memoryQueue()

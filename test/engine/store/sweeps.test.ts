@@ -2,9 +2,9 @@ import { Queue, type QueueOptions } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { intercepted } from '../../support/intercepted.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { idsOf } from '../../support/traffic.js'
+import { intercepted } from '../../support/intercepted.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { idsOf } from '../../support/traffic.ts'
 
 const HOUR_MS = 3_600_000
 

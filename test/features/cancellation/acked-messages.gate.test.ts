@@ -3,7 +3,7 @@ import { batch, circuitBreaker, handle, mapPayload, merge, mergeMap, pipe, rateL
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../../support/pipelines.js'
+import { stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const HOUR_MS = 3_600_000
 const inVirtualTime = (test: (helpers: MarbleHelpers) => Promise<void>) => marbles(test, { maxFrames: 10 * HOUR_MS })

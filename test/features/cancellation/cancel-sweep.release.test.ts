@@ -1,7 +1,7 @@
 /** The other latencies of the store. `cancel-sweep.long.test.ts` plays the hardest: late requests and late replies together. */
 import type { Latencies } from 'millrace/testing'
 import { describe } from 'vitest'
-import { sweepAll } from './sweeps.js'
+import { sweepAll } from './sweeps.ts'
 
 describe.each<[string, Latencies]>([
   ['at once', {}],

@@ -3,8 +3,8 @@ import * as fc from 'fast-check'
 import { batch, circuitBreaker, type Delivery, filter, forEach, merge, mergeMap, pipe, retryLater, run } from 'millrace'
 import { type CancelSweep, cancelSweep } from 'millrace/testing'
 import { it } from 'vitest'
-import { failsAfter, frames, pipelined, takes } from '../../support/marbles/handlers.js'
-import { scaled } from '../../support/scale.js'
+import { failsAfter, frames, pipelined, takes } from '../../support/marbles/handlers.ts'
+import { scaled } from '../../support/scale.ts'
 
 const sequence = fc.constantFrom('r', '--r', '-s-r', 's---r', '-sr', 's-#', '--#', 's#', '-s-#')
 /** The store answers in the end. Otherwise the consumer would have to abandon messages. */

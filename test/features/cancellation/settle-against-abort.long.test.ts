@@ -2,8 +2,8 @@
 import type { Delivery, Settlement } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { tick } from '../../support/wait.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { tick } from '../../support/wait.ts'
 
 const CANCELS = ['abort', 'unsubscribe', 'stop'] as const
 const SETTLEMENTS = ['ack', 'requeue'] as const

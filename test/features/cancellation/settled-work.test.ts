@@ -2,9 +2,9 @@
 import { batch, CancelledError, filter, handle, mapPayload, mergeMap, pipe, run, runWorker } from 'millrace'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { filled, memoryQueue } from '../../support/queues.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { filled, memoryQueue } from '../../support/queues.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 /** A mail that takes `ms`, and obeys its signal. */
 function mailer(ms: number) {

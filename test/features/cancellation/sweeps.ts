@@ -22,7 +22,7 @@ import { memoryBackend } from 'millrace/memory'
 import { type CancelSweep, cancelSweep, type Latencies } from 'millrace/testing'
 import { map, NEVER, mergeMap as rxMergeMap, take, timer } from 'rxjs'
 import { expect, it } from 'vitest'
-import { failsAfter, frames, takes } from '../../support/marbles/handlers.js'
+import { failsAfter, frames, takes } from '../../support/marbles/handlers.ts'
 
 const acksAfter = (count: number) => async (delivery: Delivery<string>) => {
   await frames(count)

@@ -21,7 +21,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, upTo, wait } from '../../support/pipelines.js'
+import { numbers, upTo, wait } from '../../support/pipelines.ts'
 
 const slowly = (value) => wait(100).then(() => value)
 const inBatches = batch({ size: 50, withinMs: 100 })

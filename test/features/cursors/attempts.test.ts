@@ -1,8 +1,8 @@
 /** The attempts of a job that advances. `test/workflow/cases/jobs.ts` holds each store to the same rules. */
 import { consume, type Delivery, type Failure } from 'millrace'
 import { aroundEach, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -1,7 +1,7 @@
 import { type Backend, flatMapPayload, mergeMap, oneAtATime, pipe, Queue, RetryAfter, retryLater, run } from 'millrace'
 import { onTestFinished } from 'vitest'
-import { quiet, upTo } from '../../support/pipelines.js'
-import { until } from '../../support/wait.js'
+import { quiet, upTo } from '../../support/pipelines.ts'
+import { until } from '../../support/wait.ts'
 
 export const STATES = ['claimed', 'ready', 'delayed', 'dead']
 export const HOW_FAR = '38 parts done, 2 set aside'

@@ -1,12 +1,12 @@
 /** Cursors over HTTP and in the command. */
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../../support/cli/in-process.js'
-import { workOn } from '../../support/diagnosis/shop.js'
-import { served } from '../../support/http/client.js'
-import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
-import { HOW_FAR, importHalf, STATES } from './half-done.js'
+import { millrace, openStore } from '../../support/cli/in-process.ts'
+import { workOn } from '../../support/diagnosis/shop.ts'
+import { served } from '../../support/http/client.ts'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
+import { HOW_FAR, importHalf, STATES } from './half-done.ts'
 
 async function setUp() {
   const backend = storeOf('memory')

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { fillQueue, onSqlite } from '../../support/page/stores.js'
-import { serve, useBrowser } from '../../support/page/tab.real-time.js'
-import { HOW_FAR, importHalf, STATES } from './half-done.js'
+import { fillQueue, onSqlite } from '../../support/page/stores.ts'
+import { serve, useBrowser } from '../../support/page/tab.real-time.ts'
+import { HOW_FAR, importHalf, STATES } from './half-done.ts'
 
 const { open } = useBrowser()
 

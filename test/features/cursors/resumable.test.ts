@@ -15,8 +15,8 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { block, onFakeClock, pass, stopwatch } from '../../support/fake-clock.js'
-import { expectStats, memoryQueue, queueOn } from '../../support/queues.js'
+import { block, onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
+import { expectStats, memoryQueue, queueOn } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -5,18 +5,18 @@
  * late only now and then. So one punctual try is enough.
  */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
-import { POLL_MS } from '../../../src/engine/store/hints.js'
-import { intercepted } from '../../support/intercepted.js'
-import { elapse, timed } from '../../support/real-time.js'
-import { withoutPoll } from '../../support/rig.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import type { Tap } from '../../support/servers/proxied-connection.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { OutageRig, type Server } from '../../support/store-outages/store.js'
-import { STORES } from '../../support/store-outages/stores.js'
-import { idsOf, untilAcked } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
+import { POLL_MS } from '../../../src/engine/store/hints.ts'
+import { intercepted } from '../../support/intercepted.ts'
+import { elapse, timed } from '../../support/real-time.ts'
+import { withoutPoll } from '../../support/rig.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import type { Tap } from '../../support/servers/proxied-connection.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { OutageRig, type Server } from '../../support/store-outages/store.ts'
+import { STORES } from '../../support/store-outages/stores.ts'
+import { idsOf, untilAcked } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -1,5 +1,5 @@
 /** The requests that do grow with the fleet. No exception allows a lock. `docs/manual/backends.md` must name each one. */
-import type { FEATURES, Load } from './features.js'
+import type { FEATURES, Load } from './features.ts'
 
 interface Exception {
   readonly stores: readonly ('Redis' | 'PostgreSQL' | 'etcd')[]

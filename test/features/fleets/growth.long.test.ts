@@ -9,13 +9,13 @@
  * fleet passes as soon as a few of its rounds have kept each bound.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { SETTINGS } from '../../../src/contract/settings/settings.js'
-import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { STORES } from '../../support/store-outages/stores.js'
-import { EXCEPTIONS } from './exceptions.js'
-import { FEATURES, type Feature, type Load } from './features.js'
-import { type Cost, Rounds, type Site } from './rounds.real-time.js'
+import { SETTINGS } from '../../../src/contract/settings/settings.ts'
+import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { STORES } from '../../support/store-outages/stores.ts'
+import { EXCEPTIONS } from './exceptions.ts'
+import { FEATURES, type Feature, type Load } from './features.ts'
+import { type Cost, Rounds, type Site } from './rounds.real-time.ts'
 
 ignorePostgresStalls()
 

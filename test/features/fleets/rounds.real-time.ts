@@ -5,11 +5,11 @@
  * which calls meet in the store, nor how many jobs share a call.
  */
 import { type Backend, type Delivery, Queue } from 'millrace'
-import { POLL_MS } from '../../../src/engine/store/hints.js'
-import type { Meter } from '../../support/quiet-service/meters.js'
-import { elapse, timed } from '../../support/real-time.js'
-import { gate, until } from '../../support/wait.js'
-import type { Feature, Load } from './features.js'
+import { POLL_MS } from '../../../src/engine/store/hints.ts'
+import type { Meter } from '../../support/quiet-service/meters.ts'
+import { elapse, timed } from '../../support/real-time.ts'
+import { gate, until } from '../../support/wait.ts'
+import type { Feature, Load } from './features.ts'
 
 /** The backends of a store, and the proxies in front of them. */
 export interface Site {

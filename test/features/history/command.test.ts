@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { messagesOf, millrace, openStore } from '../../support/cli/in-process.js'
-import { sendMails } from '../../support/history/mails.js'
+import { messagesOf, millrace, openStore } from '../../support/cli/in-process.ts'
+import { sendMails } from '../../support/history/mails.ts'
 
 it('the command turns the history on, lists and searches it, runs a message again, and turns it off', async () => {
   const { url, queue } = await openStore()

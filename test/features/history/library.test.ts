@@ -3,8 +3,8 @@ import { consume, InvalidOptionError, Queue, QueueFullError } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, vi } from 'vitest'
-import { all } from '../../../conformance/wait.js'
-import { queueOn } from '../../support/queues.js'
+import { all } from '../../../conformance/wait.ts'
+import { queueOn } from '../../support/queues.ts'
 
 it('keeps what a handler returns unless storeResult is false, and takes a value that is no JSON for no failure', async () => {
   const queue = queueOn(memoryBackend(), { history: {} })

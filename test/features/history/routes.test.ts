@@ -1,9 +1,9 @@
 /** The history in the routes of the dashboard. `http/routes/tour.ts` checks that `hidePayloads` covers it. */
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
-import { sendMails } from '../../support/history/mails.js'
-import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
+import { sendMails } from '../../support/history/mails.ts'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
 
 async function setUp() {
   const backend = storeOf('memory')

@@ -6,11 +6,11 @@ import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { all } from '../../../conformance/wait.js'
-import { openStore } from '../../support/cli/in-process.js'
-import { queueOn } from '../../support/queues.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startRedis } from '../../support/servers/redis-server.js'
+import { all } from '../../../conformance/wait.ts'
+import { openStore } from '../../support/cli/in-process.ts'
+import { queueOn } from '../../support/queues.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
 
 const DAY_MS = 86_400_000
 /** More messages than two steps delete. */

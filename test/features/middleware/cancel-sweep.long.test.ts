@@ -13,7 +13,7 @@ import {
 import { cancelSweep } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../../support/marbles/handlers.js'
+import { frames, takes } from '../../support/marbles/handlers.ts'
 
 describe('a cancel', () => {
   const slow: Middleware['work'] = async (_, next) => {

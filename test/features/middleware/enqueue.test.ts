@@ -16,13 +16,13 @@ import {
 import { sqliteBackend } from 'millrace/sqlite'
 import { marbles } from 'millrace/testing'
 import { aroundEach, describe, expect, it, onTestFinished } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { served } from '../../support/http/client.js'
-import { frames } from '../../support/marbles/handlers.js'
-import { backendOfTest, refusing, stamping, withHeader } from '../../support/middleware/kit.js'
-import { expectStats } from '../../support/queues.js'
-import { gate, tick, until } from '../../support/wait.js'
-import { all } from '../../support/workflow/world.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { served } from '../../support/http/client.ts'
+import { frames } from '../../support/marbles/handlers.ts'
+import { backendOfTest, refusing, stamping, withHeader } from '../../support/middleware/kit.ts'
+import { expectStats } from '../../support/queues.ts'
+import { gate, tick, until } from '../../support/wait.ts'
+import { all } from '../../support/workflow/world.ts'
 
 const STAMPED = { headers: { stamp: 'yes' } }
 

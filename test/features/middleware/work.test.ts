@@ -22,12 +22,12 @@ import {
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { asyncContext } from '../../support/async-context.js'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { backendOfTest } from '../../support/middleware/kit.js'
-import { expectStats } from '../../support/queues.js'
-import { gate, tick } from '../../support/wait.js'
-import { aborted, all } from '../../support/workflow/world.js'
+import { asyncContext } from '../../support/async-context.ts'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { backendOfTest } from '../../support/middleware/kit.ts'
+import { expectStats } from '../../support/queues.ts'
+import { gate, tick } from '../../support/wait.ts'
+import { aborted, all } from '../../support/workflow/world.ts'
 
 type Work = NonNullable<Middleware['work']>
 

@@ -1,10 +1,10 @@
 import { type Failure, type Middleware, Queue } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { backendOfTest, refusing, stamping } from '../../support/middleware/kit.js'
-import { gate, until } from '../../support/wait.js'
-import { all, range } from '../../support/workflow/world.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { backendOfTest, refusing, stamping } from '../../support/middleware/kit.ts'
+import { gate, until } from '../../support/wait.ts'
+import { all, range } from '../../support/workflow/world.ts'
 
 const inBackground = (work: Promise<unknown>) => void work.catch(() => {})
 

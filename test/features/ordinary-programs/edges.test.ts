@@ -15,7 +15,7 @@ import { brokerSource } from 'millrace/broker'
 import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt } from '../../support/pipelines.ts'
 
 it.each([
   ['messages', (source) => source],

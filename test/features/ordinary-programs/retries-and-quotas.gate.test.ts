@@ -20,9 +20,9 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { Random } from '../../support/random.js'
-import { limitedApi } from '../../support/stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { Random } from '../../support/random.ts'
+import { limitedApi } from '../../support/stages/limited-api.ts'
 
 it.each([
   ['concatMap', (save) => concatMap(save)],

@@ -1,8 +1,8 @@
 /** The waits that belong to no queue of the user: those of workflows, schedules, limits in a pipeline, and outcomes. */
 import { bulkhead, circuitBreaker, merge, mergeMap, type Operator, pipe, rateLimit, run } from 'millrace'
 import { Schedules, Workflow, type WorkflowOptions } from 'millrace/workflow'
-import { pause } from '../../support/real-time.js'
-import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.js'
+import { pause } from '../../support/real-time.ts'
+import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.ts'
 
 type Runs = Workflow<string, string>
 type Step = (runs: Runs, scene: Scene) => Promise<unknown>

@@ -11,17 +11,17 @@
  * exceed them.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.js'
-import { elapse, HANG_MS } from '../../support/real-time.js'
-import { inGroups } from '../../support/rig.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ETCD } from '../../support/sources/etcd/outage-store.js'
-import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
-import { REDIS } from '../../support/sources/redis/outage-store.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { OTHER_GROUPS } from './others.real-time.js'
-import { Site } from './site.real-time.js'
-import { QUEUE_GROUPS } from './ways.real-time.js'
+import { parseEtcd, parsePostgres, parseRedis, startMeter } from '../../support/quiet-service/meters.ts'
+import { elapse, HANG_MS } from '../../support/real-time.ts'
+import { inGroups } from '../../support/rig.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ETCD } from '../../support/sources/etcd/outage-store.ts'
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.ts'
+import { REDIS } from '../../support/sources/redis/outage-store.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { OTHER_GROUPS } from './others.real-time.ts'
+import { Site } from './site.real-time.ts'
+import { QUEUE_GROUPS } from './ways.real-time.ts'
 
 ignoreStalls()
 

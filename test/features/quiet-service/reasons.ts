@@ -1,6 +1,6 @@
 /** The reasons for which the workers of a queue wait. */
 import type { Queue, QueueOptions } from 'millrace'
-import { HOUR_MS, type Scene } from './scene.js'
+import { HOUR_MS, type Scene } from './scene.ts'
 
 export interface Reason {
   readonly options?: Partial<QueueOptions<string>>

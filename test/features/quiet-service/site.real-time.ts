@@ -1,6 +1,6 @@
 import type { Backend } from 'millrace'
-import type { Meter } from '../../support/quiet-service/meters.js'
-import { type Group, Scene } from './scene.js'
+import type { Meter } from '../../support/quiet-service/meters.ts'
+import { type Group, Scene } from './scene.ts'
 
 /** Runs the cases of a group on two backends behind one meter, and keeps their bill. */
 export class Site {

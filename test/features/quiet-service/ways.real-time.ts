@@ -2,9 +2,9 @@
 import * as m from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import * as rx from 'rxjs'
-import { pause } from '../../support/real-time.js'
-import { OUTAGE, REASONS, type Reason } from './reasons.js'
-import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.js'
+import { pause } from '../../support/real-time.ts'
+import { OUTAGE, REASONS, type Reason } from './reasons.ts'
+import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.ts'
 
 type Delivery = m.Delivery<string>
 

@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, inHours, MINUTE, SECOND } from '../../support/service-outages/kit.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { downUntil, FAILURES, HOUR, inHours, MINUTE, SECOND } from '../../support/service-outages/kit.ts'
 
 /** Long after each deadline of these tests. A worker's idle time is costly to simulate. */
 const LATE_MS = 30 * MINUTE

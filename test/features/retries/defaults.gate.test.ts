@@ -3,8 +3,8 @@ import { collect, consume, drain, type Failure, forEach, mergeMap, Outage, pipe,
 import { memoryBackend } from 'millrace/memory'
 import { marbles, type TestQueueOptions } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo } from '../../support/pipelines.js'
-import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
+import { numbers, quiet, stopAt, upTo } from '../../support/pipelines.ts'
+import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.ts'
 
 const DAYS = { maxFrames: 70 * HOUR }
 const decline = () => Promise.reject(new Error('declined'))

@@ -4,12 +4,12 @@ import { dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { NEXT_SLOT_HEADER } from '../../../src/contract/reserved/names.js'
-import { millrace } from '../../support/cli/in-process.js'
-import { served } from '../../support/http/client.js'
-import { upTo } from '../../support/pipelines.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { until } from '../../support/wait.js'
+import { NEXT_SLOT_HEADER } from '../../../src/contract/reserved/names.ts'
+import { millrace } from '../../support/cli/in-process.ts'
+import { served } from '../../support/http/client.ts'
+import { upTo } from '../../support/pipelines.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { until } from '../../support/wait.ts'
 
 const stores = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000

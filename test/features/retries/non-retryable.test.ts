@@ -13,8 +13,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as workflow from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo } from '../../support/pipelines.js'
-import { refused } from '../../support/service-outages/kit.js'
+import { numbers, quiet, stopAt, upTo } from '../../support/pipelines.ts'
+import { refused } from '../../support/service-outages/kit.ts'
 
 /** The cause looks like an outage. */
 function check(payload: number): number {

@@ -4,10 +4,10 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { adviseOnMessage } from '../../../src/diagnosis/advice.js'
-import { describeOutlook } from '../../../src/diagnosis/outlook.js'
-import { quiet, stopAt, wait } from '../../support/pipelines.js'
-import { HOUR, MINUTE } from '../../support/service-outages/kit.js'
+import { adviseOnMessage } from '../../../src/diagnosis/advice.ts'
+import { describeOutlook } from '../../../src/diagnosis/outlook.ts'
+import { quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { HOUR, MINUTE } from '../../support/service-outages/kit.ts'
 
 it.each([
   [{}, { rule: 'default', attemptsLeft: 24 }, /^It has 24 attempts left: by default/],

@@ -2,8 +2,8 @@ import { type Delivery, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { lastValueFrom, mergeMap as rxMergeMap, take } from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { HOUR, MINUTE, now } from '../../support/service-outages/kit.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { HOUR, MINUTE, now } from '../../support/service-outages/kit.ts'
 
 /** A long lease needs few renewals. */
 const OPTIONS = { leaseMs: 10 * MINUTE }

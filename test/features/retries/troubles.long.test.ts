@@ -1,13 +1,13 @@
 /** `npm run simulate -- --hosts` plays days in virtual time. Here the stores, the processes and the time are real, and no option is set. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { upTo } from '../../support/pipelines.js'
-import type { WayName } from '../../support/service-outages/ways.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { OutageRig, type Server } from '../../support/store-outages/store.js'
-import { STORES } from '../../support/store-outages/stores.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { upTo } from '../../support/pipelines.ts'
+import type { WayName } from '../../support/service-outages/ways.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { OutageRig, type Server } from '../../support/store-outages/store.ts'
+import { STORES } from '../../support/store-outages/stores.ts'
 
 ignoreStalls()
 

@@ -17,10 +17,10 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { DriverClient } from '../../support/driver-client.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { downUntil, FAILURES, HOUR, MINUTE, now, SECOND } from '../../support/service-outages/kit.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { DriverClient } from '../../support/driver-client.ts'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { downUntil, FAILURES, HOUR, MINUTE, now, SECOND } from '../../support/service-outages/kit.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 const play = (test) => marbles(test, { maxFrames: 3 * HOUR })
 const until = (ms: number) => ({ ...quiet, signal: stopAt(ms) })

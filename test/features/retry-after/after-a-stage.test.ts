@@ -2,7 +2,7 @@
 import { mapPayload, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
 
 it('a message ends although its stage uses up the quota that its handler needs', () =>
   marbles(async (helpers) => {

@@ -3,9 +3,9 @@
 import { type Delivery, drain, mergeMap, pipe, RetryAfter, retryInPlace } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { CooldownWaits } from '../../../src/engine/recovery/cooldowns/cooldown-waits.js'
-import { HandClock } from '../../support/hand-clock.js'
-import { quiet, wait } from '../../support/pipelines.js'
+import { CooldownWaits } from '../../../src/engine/recovery/cooldowns/cooldown-waits.ts'
+import { HandClock } from '../../support/hand-clock.ts'
+import { quiet, wait } from '../../support/pipelines.ts'
 
 /** Begins a cooldown of so many milliseconds for each key. */
 function cooling(msByKey: Record<string, number>) {

@@ -2,11 +2,11 @@
 import { broadcast, filter, flatMapPayload, mapPayload, mergeMap, pipe, RetryAfter } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { RELEASE } from '../../../src/engine/claim/commands.js'
-import { Cut } from '../../../src/engine/splits/cut.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
+import { RELEASE } from '../../../src/engine/claim/commands.ts'
+import { Cut } from '../../../src/engine/splits/cut.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.ts'
 
 describe('a cut', () => {
   const part = (index: number, callsPassed: number, isItem = true) => ({ index, callsPassed, isItem })

@@ -2,8 +2,8 @@
 import { batch, broadcast, drain, filter, flatMapPayload, mapPayload, mergeMap, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { limitedApi, rows } from '../../support/stages/limited-api.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { limitedApi, rows } from '../../support/stages/limited-api.ts'
 
 describe('a limited key', () => {
   /** The key 'limited' has a file of ten rows, and three other keys have one row each. Returns the state after a second. */

@@ -2,7 +2,7 @@
 import { mapPayload, mergeMap, RetryAfter, rateLimit, runWorker } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const MINUTE = 60_000
 

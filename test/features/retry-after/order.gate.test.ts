@@ -18,8 +18,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { limitedApi } from '../../support/stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { limitedApi } from '../../support/stages/limited-api.ts'
 
 const ORDERED = { concurrency: 4, ordered: true }
 const uneven = (n: number) => wait(5 + ((n * 7) % 30)).then(() => n)

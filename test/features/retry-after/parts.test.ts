@@ -14,8 +14,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { limitedApi, payloads, rows } from '../../support/stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { limitedApi, payloads, rows } from '../../support/stages/limited-api.ts'
 
 describe('a part that meets a limit waits, and no part is paid twice', () => {
   it.each([

@@ -17,9 +17,9 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { failsFirst, recorder } from '../../support/stages/calls.js'
-import { limitedApi, payloads, rows } from '../../support/stages/limited-api.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { failsFirst, recorder } from '../../support/stages/calls.ts'
+import { limitedApi, payloads, rows } from '../../support/stages/limited-api.ts'
 
 const LONG_MS = 10_000
 const IDLE = { until: 'idle' } as const

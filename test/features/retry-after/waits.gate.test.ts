@@ -16,10 +16,10 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { countRemembered } from '../../support/remembered.js'
-import { failsFirst, recorder } from '../../support/stages/calls.js'
-import { rows } from '../../support/stages/limited-api.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { countRemembered } from '../../support/remembered.ts'
+import { failsFirst, recorder } from '../../support/stages/calls.ts'
+import { rows } from '../../support/stages/limited-api.ts'
 
 describe('a poison message whose retry in place always meets the limit', () => {
   const steps = [

@@ -2,10 +2,10 @@
 import { batch, filter, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { bookKeyOf } from '../../../src/contract/driver/bookings.js'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { bookKeyOf } from '../../../src/contract/driver/bookings.ts'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 const WAIT_MS = 60_000
 const done = () => mergeMap(() => {}, 4)

@@ -1,7 +1,7 @@
 /** Under `outlastOutages`, a bad message still dies, and blocks no other. */
 import { batch, flatMapPayload, mergeMap, outlastOutages, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
+import { upTo, wait } from '../../support/pipelines.ts'
 import {
   FAILURES,
   HOUR,
@@ -14,7 +14,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const limit = { timeoutMs: SECOND }
 const LIKE_AN_OUTAGE = Object.entries(FAILURES).slice(1)

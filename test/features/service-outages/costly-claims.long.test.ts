@@ -1,7 +1,7 @@
 /** A short outage spends no daily quota, and does not make `'dropOldest'` refuse messages. A roomy limit slows no job. */
 import { mergeMap, pipe, rateLimit, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -13,7 +13,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const DAILY = { limit: 400, perMs: 24 * HOUR }
 const BURST = { ...DAILY, burst: 400 }

@@ -1,8 +1,8 @@
 /** The dashboard in Chromium, while a real worker waits out an outage. */
 import { mapPayload, mergeMap, Outage, outlastOutages, pipe, Queue, run } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { onSqlite } from '../../support/page/stores.js'
-import { NARROW, serve, useBrowser, WIDE } from '../../support/page/tab.real-time.js'
+import { onSqlite } from '../../support/page/stores.ts'
+import { NARROW, serve, useBrowser, WIDE } from '../../support/page/tab.real-time.ts'
 
 const { open } = useBrowser()
 const MARKUP = '<img src=x onerror=alert(1)>'

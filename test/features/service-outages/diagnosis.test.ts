@@ -1,8 +1,8 @@
 /** The log of a message lets a diagnosis follow an outage, and any worker obeys its remedy. */
 import { expect, it } from 'vitest'
-import { duringOutage, MINUTE, PLACES } from '../../support/diagnosis/outage-scene.js'
-import { pass } from '../../support/fake-clock.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { duringOutage, MINUTE, PLACES } from '../../support/diagnosis/outage-scene.ts'
+import { pass } from '../../support/fake-clock.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 it('a file that goes on after an outage has no finding', () =>
   duringOutage(PLACES['lane, as parts'], async ({ queue, service }) => {

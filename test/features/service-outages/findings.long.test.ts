@@ -1,13 +1,13 @@
 /** What an operator sees of an outage, and what each remedy does. */
 import { flatMapPayload, Outage, outlastOutages, RetryAfter } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { readPipelines } from '../../../src/diagnosis/pipelines.js'
-import { describeReason } from '../../../src/engine/observe/causes/describe.js'
-import { looksLikeOutage } from '../../../src/engine/recovery/symptoms/stored-errors.js'
-import { outageLine } from '../../../src/engine/store/stored-wait.js'
-import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../support/diagnosis/outage-scene.js'
-import { pass } from '../../support/fake-clock.js'
-import { untilAborted } from '../../support/stages/calls.js'
+import { readPipelines } from '../../../src/diagnosis/pipelines.ts'
+import { describeReason } from '../../../src/engine/observe/causes/describe.ts'
+import { looksLikeOutage } from '../../../src/engine/recovery/symptoms/stored-errors.ts'
+import { outageLine } from '../../../src/engine/store/stored-wait.ts'
+import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../support/diagnosis/outage-scene.ts'
+import { pass } from '../../support/fake-clock.ts'
+import { untilAborted } from '../../support/stages/calls.ts'
 
 const HEAD = 'Step "charge" has waited out an outage for 2 min, and its messages lose no attempt.'
 const WORDS = {

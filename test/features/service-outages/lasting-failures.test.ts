@@ -2,7 +2,7 @@
 import { circuitBreaker, filter, merge, mergeMap, Outage, outlastOutages, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const MINUTE = 60_000
 const LONG = { maxFrames: 20 * MINUTE }

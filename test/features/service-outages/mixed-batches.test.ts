@@ -1,6 +1,6 @@
 import { batch, type Delivery, mergeMap, outlastOutages, pipe, RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
-import { inHours, MINUTE, orders, refused, runFor, SECOND } from '../../support/service-outages/kit.js'
+import { inHours, MINUTE, orders, refused, runFor, SECOND } from '../../support/service-outages/kit.ts'
 
 it('when each key of a failed batch gets its own call, the RetryAfter of one cools no other', () =>
   inHours(async (helpers) => {

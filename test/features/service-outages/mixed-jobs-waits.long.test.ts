@@ -1,6 +1,6 @@
 /** One queue has several kinds of jobs. While the service of one kind is down, the other kinds go on. */
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -12,7 +12,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const work = (ms: number, queue, call) =>
   queue.runWorker(call, {

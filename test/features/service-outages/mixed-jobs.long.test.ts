@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { quiet, upTo } from '../../support/pipelines.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { reservePort } from '../../support/servers/free-ports.js'
+import { quiet, upTo } from '../../support/pipelines.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
 
 const stores = await startStores({ withPostgres: true })
 /** No server listens on this port. */

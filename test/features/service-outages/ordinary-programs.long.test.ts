@@ -1,7 +1,7 @@
 /** Each of these programs goes wrong under fewer rules. `baseline.long.test.ts` has one more, and `until-empty.long.test.ts` another. */
 import { flatMapPayload, mapPayload, mergeMap, pipe, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -12,7 +12,7 @@ import {
   orders,
   paidStage,
   SECOND,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const ATTEMPTS = { maxDeliveries: 25 }
 const KEYS = { ...ATTEMPTS, perKey: {} }

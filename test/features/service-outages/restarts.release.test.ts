@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { quiet, stopAt, upTo } from '../../support/pipelines.js'
-import { Random } from '../../support/random.js'
-import { inHours, MINUTE, orders, restartingAfter, UNCLEAR } from '../../support/service-outages/kit.js'
+import { quiet, stopAt, upTo } from '../../support/pipelines.ts'
+import { Random } from '../../support/random.ts'
+import { inHours, MINUTE, orders, restartingAfter, UNCLEAR } from '../../support/service-outages/kit.ts'
 
 it('no message dies in 100 restarts of a service during a batch', async () => {
   const random = new Random(1)

@@ -1,7 +1,7 @@
 /** A service that restarts finishes its open calls, and answers 502 to new ones. Those successes blame no message. */
 import { drain, flatMapPayload, mergeMap, outlastOutages, pipe } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   badGateway,
   inHours,
@@ -12,7 +12,7 @@ import {
   runFor,
   SECOND,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const work = (queue, call, concurrency: number) =>
   queue.runWorker(call, {

@@ -1,7 +1,7 @@
 /** Each of the smaller rules of an outage, with the situation in which a user would miss it. */
 import { filter, flatMapPayload, mapPayload, mergeMap, outlastOutages } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
+import { upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -16,7 +16,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, ...steps) =>

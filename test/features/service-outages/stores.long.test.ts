@@ -1,10 +1,10 @@
 /** An outage costs no message on each real store. */
 import { Outage } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, upTo } from '../../support/pipelines.js'
-import { queueOn } from '../../support/queues.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { quiet, upTo } from '../../support/pipelines.ts'
+import { queueOn } from '../../support/queues.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

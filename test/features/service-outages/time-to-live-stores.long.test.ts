@@ -2,12 +2,12 @@
 import { consume, Outage } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { HOUR_MS, hoursOf, outage, RELEASE, RETRY } from '../../../conformance/driver/outage-marks.js'
-import { until } from '../../../conformance/time.js'
-import { quiet } from '../../support/pipelines.js'
-import { queueOn } from '../../support/queues.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { HOUR_MS, hoursOf, outage, RELEASE, RETRY } from '../../../conformance/driver/outage-marks.ts'
+import { until } from '../../../conformance/time.ts'
+import { quiet } from '../../support/pipelines.ts'
+import { queueOn } from '../../support/queues.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -12,8 +12,8 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
 
 const ttlMs = 60_000
 const WORK_MS = 75_000

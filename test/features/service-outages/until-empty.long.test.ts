@@ -1,7 +1,7 @@
 /** A source with `until: 'empty'` in an outage: a cron job must end, and a backfill must finish. */
 import { mergeMap, pipe, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -13,7 +13,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 async function runOnce(queue, call) {
   const began = now()

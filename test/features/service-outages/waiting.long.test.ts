@@ -15,7 +15,7 @@ import {
   route,
 } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -31,8 +31,8 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
-import { claimedAt } from '../../support/stages/calls.js'
+} from '../../support/service-outages/kit.ts'
+import { claimedAt } from '../../support/stages/calls.ts'
 
 const limit = { timeoutMs: SECOND }
 const done = () => mergeMap(() => {}, 4)

@@ -1,7 +1,7 @@
 /** An outage has one warning, which no other warning contradicts or hides. */
 import { batch, type FlowReport, flatMapPayload, mapPayload, mergeMap, pipe, retryInPlace, runWorker } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../../support/pipelines.js'
+import { stopAt, upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -12,7 +12,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 /** Runs a worker, while three keys take turns to send a message each second. */
 async function play({ testQueue }, ms: number, steps, options = {}) {

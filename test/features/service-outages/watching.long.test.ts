@@ -1,9 +1,9 @@
 /** A worker says which step waits for a service, and an operator can end the wait. */
 import { mergeMap, outlastOutages } from 'millrace'
 import { expect, it } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { outageOf } from '../../../src/engine/store/stored-wait.js'
-import { wait } from '../../support/pipelines.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { outageOf } from '../../../src/engine/store/stored-wait.ts'
+import { wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   HOUR,
@@ -15,7 +15,7 @@ import {
   paidStage,
   runFor,
   SECOND,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const PLACES = [
   ['its store', () => []],

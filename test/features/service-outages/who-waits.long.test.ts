@@ -2,7 +2,7 @@
 import { broadcast, flatMapPayload, mergeMap, outlastOutages, route } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
+import { upTo, wait } from '../../support/pipelines.ts'
 import {
   downUntil,
   FAILURES,
@@ -17,7 +17,7 @@ import {
   SECOND,
   service,
   UNCLEAR,
-} from '../../support/service-outages/kit.js'
+} from '../../support/service-outages/kit.ts'
 
 const KEYS = { perKey: {} }
 const work = (ms: number, queue, call, upstream = []) =>

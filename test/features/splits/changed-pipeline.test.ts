@@ -2,8 +2,8 @@
 import { mapParts, mergeMap, pipe, route } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
 
 /** Plays one pipeline until its first split has done six of ten rows, and another to the end. Letters name the splits. */
 async function deploy(helpers, before: string, after: string, splitOf, arrange = (splits) => splits) {

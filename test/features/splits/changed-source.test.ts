@@ -2,8 +2,8 @@
 import { checkpoint, flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, sorted } from '../../support/splits/kit.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, sorted } from '../../support/splits/kit.ts'
 
 const resumable = true
 const distinct = (rows: number[]) => sorted([...new Set(rows)])

@@ -2,8 +2,8 @@
 import { batch, mapParts, mapPayload, mergeMap, Outage, outlastOutages, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
+import { wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
 
 const PRICES = [1, 2, 3, 4]
 const FINISHED = PRICES.map((price) => ({ price: 100 * price, tax: 7 }))

@@ -2,8 +2,8 @@
 import { broadcast, flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed } from '../../support/splits/kit.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, listed } from '../../support/splits/kit.ts'
 
 const saveExcept = (isBad) => mergeMap((row) => (isBad(row.payload) ? row.deadLetter('bad') : wait(10)), 1)
 const rowsOf = async (queue, filter) => (await listed(queue.peek(filter))).map(({ payload }) => payload)

@@ -2,9 +2,9 @@
 import { batch, broadcast, circuitBreaker, filter, flatMapPayload, json, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { failsFirst, never, recorder, untilAborted } from '../../support/stages/calls.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { failsFirst, never, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 const rows = flatMapPayload(upTo)
 const resumableRows = flatMapPayload(upTo, { resumable: true })

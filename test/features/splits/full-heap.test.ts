@@ -3,8 +3,8 @@ import v8 from 'node:v8'
 import { type Failure, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers } from '../../support/pipelines.js'
-import { failuresOf } from '../../support/stages/calls.js'
+import { numbers } from '../../support/pipelines.ts'
+import { failuresOf } from '../../support/stages/calls.ts'
 
 const real = v8.getHeapStatistics()
 

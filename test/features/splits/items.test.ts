@@ -2,9 +2,9 @@
 import { checkpoint, flatMapPayload, mapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { never, untilAborted } from '../../support/stages/calls.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { never, untilAborted } from '../../support/stages/calls.ts'
 
 class Row {
   constructor(readonly id: number) {}

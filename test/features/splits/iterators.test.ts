@@ -3,9 +3,9 @@ import { Readable } from 'node:stream'
 import { flatMapPayload, mapParts, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { claimedAt, failsFirst, never, untilAborted } from '../../support/stages/calls.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { claimedAt, failsFirst, never, untilAborted } from '../../support/stages/calls.ts'
 
 const DONE = { done: true }
 const iterable = (iterator) => ({ [Symbol.iterator]: () => iterator })

@@ -2,8 +2,8 @@
 import { checkpoint, flatMapPayload, mapParts, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed } from '../../support/splits/kit.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, listed } from '../../support/splits/kit.ts'
 
 const byId = { by: ({ id }) => id }
 

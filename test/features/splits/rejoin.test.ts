@@ -2,9 +2,9 @@
 import { batch, broadcast, drain, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { claimedAt, never, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { claimedAt, never, recorder } from '../../support/stages/calls.ts'
 
 const after = (ms: number) => mapPayload((row) => wait(ms).then(() => row), { concurrency: 4 })
 const wholes = mapPayload(({ whole }) => whole)

@@ -12,8 +12,8 @@ import {
 } from 'millrace'
 import { cancelSweep, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed, sorted } from '../../support/splits/kit.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, listed, sorted } from '../../support/splits/kit.ts'
 
 const resumable = true
 const rows = flatMapPayload(upTo, { resumable })

@@ -3,8 +3,8 @@ import { EventEmitter } from 'node:events'
 import { batch, flatMapPayload, mergeMap, Outage, outlastOutages } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
 
 class Line {
   price = 5

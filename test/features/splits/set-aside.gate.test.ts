@@ -13,9 +13,9 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, listed, sorted } from '../../support/splits/kit.js'
-import { failsFirst } from '../../support/stages/calls.js'
+import { upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, listed, sorted } from '../../support/splits/kit.ts'
+import { failsFirst } from '../../support/stages/calls.ts'
 
 const when = (error) => error instanceof SyntaxError
 const except = (bad: number[], count: number) => upTo(count).filter((row) => !bad.includes(row))

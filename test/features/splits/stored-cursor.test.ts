@@ -3,11 +3,11 @@ import { runInNewContext } from 'node:vm'
 import { checkpoint, flatMapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { Fingerprints, fingerprintOf } from '../../../src/engine/splits/fingerprint.js'
-import { splitsIn } from '../../../src/engine/store/stored-cursor.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { fileOf } from '../../support/splits/kit.js'
-import { failsFirst, recorder, untilAborted } from '../../support/stages/calls.js'
+import { Fingerprints, fingerprintOf } from '../../../src/engine/splits/fingerprint.ts'
+import { splitsIn } from '../../../src/engine/store/stored-cursor.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { fileOf } from '../../support/splits/kit.ts'
+import { failsFirst, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 const split = (items, options = {}) => flatMapPayload(() => items, { resumable: true, ...options })
 const hangAt = (...rows) => mergeMap((row) => rows.includes(row.payload) && untilAborted(row), 9)

@@ -1,11 +1,11 @@
 /** `resumable` and `setAside` on each real store. */
 import { checkpoint, deadLetter, drain, flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { quiet, upTo } from '../../support/pipelines.js'
-import { queueOn } from '../../support/queues.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { listed } from '../../support/splits/kit.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { quiet, upTo } from '../../support/pipelines.ts'
+import { queueOn } from '../../support/queues.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { listed } from '../../support/splits/kit.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,6 +1,6 @@
 /** When a failed part runs again, by the rules at the top of `suspects.ts`. */
 import { expect, it, vi } from 'vitest'
-import { Suspects } from '../../../src/engine/splits/suspects.js'
+import { Suspects } from '../../../src/engine/splits/suspects.ts'
 
 const [save, parse] = [{}, {}]
 const failure = { part: { index: 7 }, call: { step: save, number: 5 }, isLastAttempt: true }

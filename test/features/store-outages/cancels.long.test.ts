@@ -2,8 +2,8 @@
 import { type Delivery, handle, type Queue } from 'millrace'
 import { mergeMap } from 'rxjs'
 import { expect, vi } from 'vitest'
-import { gate, until } from '../../support/wait.js'
-import { readyPayloads, type Scenario, testOnEachStore } from './wire.js'
+import { gate, until } from '../../support/wait.ts'
+import { readyPayloads, type Scenario, testOnEachStore } from './wire.ts'
 
 type Work = () => Promise<void>
 /** Calls `work` for each message, with room for a second one. Settles when the consumer has stopped. */

@@ -1,8 +1,8 @@
 /** A message that has expired in an outage arrives with a `ttlMs` of 0, often in one call with the requests behind it. */
 import { afterAll, describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS, type NewMessage } from '../../../src/contract/driver/driver.js'
-import { STORES, type StoreName } from '../../support/differential/stores.js'
-import { DriverClient } from '../../support/driver-client.js'
+import { DEFAULT_SETTINGS, type NewMessage } from '../../../src/contract/driver/driver.ts'
+import { STORES, type StoreName } from '../../support/differential/stores.ts'
+import { DriverClient } from '../../support/driver-client.ts'
 
 describe.each(Object.keys(STORES) as StoreName[])('on %s, a message that has expired on its way', async (name) => {
   const store = await STORES[name]()

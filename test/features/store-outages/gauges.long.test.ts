@@ -3,11 +3,11 @@ import { Queue } from 'millrace'
 import { observeQueues } from 'millrace/otel'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { backendOfTest } from '../../support/middleware/kit.js'
-import { NAME, startSdk } from '../../support/otel/sdk.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+import { backendOfTest } from '../../support/middleware/kit.ts'
+import { NAME, startSdk } from '../../support/otel/sdk.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

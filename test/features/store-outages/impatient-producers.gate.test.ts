@@ -5,9 +5,9 @@ import { postgresBackend } from 'millrace/postgres'
 import { faultyBackend, marbles } from 'millrace/testing'
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
-import { stopAt, upTo, wait } from '../../support/pipelines.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { viewOf } from '../../support/workflow/world.js'
+import { stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { viewOf } from '../../support/workflow/world.ts'
 
 it('enqueues succeed again after an outage, although each answer comes too late for the oldest', () =>
   marbles(async ({ scheduler }) => {

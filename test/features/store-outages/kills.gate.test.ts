@@ -1,14 +1,14 @@
 /** Workers in separate processes die while they hold claims. */
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { withoutPoll } from '../../support/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { OutageRig, type Server } from '../../support/store-outages/store.js'
-import { STORES } from '../../support/store-outages/stores.js'
-import { idsOf } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
-import type { WorkerMessage } from '../../support/worker.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { withoutPoll } from '../../support/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { OutageRig, type Server } from '../../support/store-outages/store.ts'
+import { STORES } from '../../support/store-outages/stores.ts'
+import { idsOf } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
+import type { WorkerMessage } from '../../support/worker.ts'
 
 ignoreStalls()
 

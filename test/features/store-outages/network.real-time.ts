@@ -1,17 +1,17 @@
 /** The outage suite, part one: a network that cuts, delays or swallows data while queues are at work. */
 import { type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
-import { Effects } from '../../support/rig.js'
-import { startRelay } from '../../support/servers/relay.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
-import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.js'
-import { consume } from '../../support/traffic.real-time.js'
-import { gate, until } from '../../support/wait.js'
+import { eventsOf } from '../../support/events.ts'
+import { expectStats } from '../../support/queues.ts'
+import { pause } from '../../support/real-time.ts'
+import { Effects } from '../../support/rig.ts'
+import { startRelay } from '../../support/servers/relay.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.ts'
+import { consume } from '../../support/traffic.real-time.ts'
+import { connects, followed, idsOf, produce, untilAcked } from '../../support/traffic.ts'
+import { gate, until } from '../../support/wait.ts'
 
 const RESETS = 5
 

@@ -4,7 +4,7 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
+import { upTo, wait } from '../../support/pipelines.ts'
 
 describe.each(['fail-request', 'drop-request'] as const)('a long outage (%s)', (kind) => {
   it.each([

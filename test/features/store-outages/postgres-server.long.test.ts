@@ -1,4 +1,4 @@
-import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
-import { describeServerOutages } from './server.real-time.js'
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.ts'
+import { describeServerOutages } from './server.real-time.ts'
 
 describeServerOutages(POSTGRES)

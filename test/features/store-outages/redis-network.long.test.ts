@@ -1,9 +1,9 @@
 import { afterAll, describe, it } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { REDIS } from '../../support/sources/redis/outage-store.js'
-import { Rig, startLiar } from '../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.real-time.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { REDIS } from '../../support/sources/redis/outage-store.ts'
+import { Rig, startLiar } from '../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { describeNetworkOutages, expectWorkDespiteRefusals } from './network.real-time.ts'
 
 ignoreStalls()
 

@@ -1,14 +1,14 @@
 /** The outage suite, part two: a server that is down while consumers wait, and what a close leaves on a server. */
 import { mergeMap, pipe, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
-import { startRelay } from '../../support/servers/relay.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
-import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
-import { connects, followed, nameOf } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { expectStats } from '../../support/queues.ts'
+import { pause } from '../../support/real-time.ts'
+import { startRelay } from '../../support/servers/relay.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { holdingTime, skip, skipDuring } from '../../support/steady-time.ts'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.ts'
+import { connects, followed, nameOf } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
 
 /** Registers the tests, each with a server of its own. */
 export function describeServerOutages<S extends Server>(store: Store<S>): void {

@@ -11,11 +11,11 @@ import {
 import { type Fault, type MarbleHelpers, marbles, type TestQueue } from 'millrace/testing'
 import { NEVER, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { revocable } from '../../support/clients.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { frames, takes } from '../../support/marbles/handlers.js'
-import { expectStats, memoryQueue } from '../../support/queues.js'
-import { gate } from '../../support/wait.js'
+import { revocable } from '../../support/clients.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { frames, takes } from '../../support/marbles/handlers.ts'
+import { expectStats, memoryQueue } from '../../support/queues.ts'
+import { gate } from '../../support/wait.ts'
 
 /** Makes all calls fail for so many frames. */
 async function cutOff({ backend }: TestQueue<string>, fault: Fault, count: number): Promise<void> {

@@ -2,7 +2,7 @@
 import { batch, consume, flatMapPayload, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 /** Eight mails with one attempt each. The store goes away for `ms` while the first ones are being sent. */
 async function mailsOf({ testQueue }, ms: number, kind = 'fail-request') {

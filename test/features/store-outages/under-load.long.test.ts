@@ -1,16 +1,16 @@
 /** The outage suite, part four: a server that is disturbed while consumers work. */
 import { describe, expect, it } from 'vitest'
-import { elapse } from '../../support/real-time.js'
-import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'
-import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.js'
-import { startPostgresService } from '../../support/servers/postgres/service.js'
-import { ETCD } from '../../support/sources/etcd/outage-store.js'
-import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.js'
-import { Rig } from '../../support/sources/postgres/operating/rig.js'
-import { REDIS } from '../../support/sources/redis/outage-store.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
-import { expectAllOnce } from '../../support/traffic.real-time.js'
+import { elapse } from '../../support/real-time.ts'
+import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.ts'
+import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.ts'
+import { startPostgresService } from '../../support/servers/postgres/service.ts'
+import { ETCD } from '../../support/sources/etcd/outage-store.ts'
+import { POSTGRES } from '../../support/sources/postgres/operating/outage-store.ts'
+import { Rig } from '../../support/sources/postgres/operating/rig.ts'
+import { REDIS } from '../../support/sources/redis/outage-store.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.ts'
+import { expectAllOnce } from '../../support/traffic.real-time.ts'
 
 ignoreStalls()
 

@@ -3,8 +3,8 @@ import { Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
-import { stopAt, upTo } from '../../support/pipelines.js'
+import { frames } from '../../support/marbles/handlers.ts'
+import { stopAt, upTo } from '../../support/pipelines.ts'
 
 const PATIENT = { waitForStoreMs: 3_600_000 }
 const UNAVAILABLE = 'BackendUnavailableError'

@@ -3,8 +3,8 @@ import { Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type FaultKind, faultyBackend, type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { frames } from '../../support/marbles/handlers.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const MINUTE_MS = 60_000
 const PATIENT = { waitForStoreMs: 3_600_000 }

@@ -3,8 +3,8 @@ import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
-import { tick } from '../../support/wait.js'
+import { upTo } from '../../support/pipelines.ts'
+import { tick } from '../../support/wait.ts'
 
 describe.each(['was used before', 'is new'])('in an outage, a queue that %s', (age) => {
   it('does not count requests among the 10,000 enqueues', async () => {

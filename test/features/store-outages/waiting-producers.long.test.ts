@@ -1,9 +1,9 @@
 /** Producers with `waitForStoreMs` outlast a real server that is away. `OUTAGE_MS=60000` plays a whole minute. */
 import { expect } from 'vitest'
-import { pause } from '../../support/real-time.js'
-import { idsOf } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
-import { readyPayloads, type Scenario, testOnEachStore } from './wire.js'
+import { pause } from '../../support/real-time.ts'
+import { idsOf } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
+import { readyPayloads, type Scenario, testOnEachStore } from './wire.ts'
 
 /** Longer than the 10 s that an enqueue waits by default. */
 const OUTAGE_MS = Number(process.env.OUTAGE_MS ?? 11_000)

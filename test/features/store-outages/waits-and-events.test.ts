@@ -2,7 +2,7 @@
 import { BackendUnavailableError, SettlementUnknownError } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const FOR_EVER = Number.POSITIVE_INFINITY
 

@@ -2,13 +2,13 @@
 import { BackendUnavailableError, type Queue, type QueueOptions } from 'millrace'
 import { first, Subject } from 'rxjs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Finished } from '../../support/rig.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import type { Direction, Tap } from '../../support/servers/proxied-connection.js'
-import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
-import { OutageRig, type Server, type Store } from '../../support/store-outages/store.js'
-import { STORES } from '../../support/store-outages/stores.js'
-import { until } from '../../support/wait.js'
+import type { Finished } from '../../support/rig.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import type { Direction, Tap } from '../../support/servers/proxied-connection.ts'
+import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { OutageRig, type Server, type Store } from '../../support/store-outages/store.ts'
+import { STORES } from '../../support/store-outages/stores.ts'
+import { until } from '../../support/wait.ts'
 
 /** Ends no claim during a test. */
 const LEASE_MS = 600_000

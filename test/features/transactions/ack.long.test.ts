@@ -3,10 +3,10 @@ import { postgresBackend } from 'millrace/postgres'
 import { Task, Workflow } from 'millrace/workflow'
 import pg from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { all } from '../../../conformance/wait.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { gate } from '../../support/wait.js'
-import { startRig } from './rig.js'
+import { all } from '../../../conformance/wait.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { gate } from '../../support/wait.ts'
+import { startRig } from './rig.ts'
 
 const { server, backend, open, connect, begin } = await startRig()
 const DONE = { state: 'done', result: 7 }

@@ -3,10 +3,10 @@ import { batch, concatMap, type Delivery, drain, pipe, type Queue, type SqlTrans
 import { fromKnex, postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
-import { startRig } from './rig.js'
+import { range } from '../../../conformance/wait.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
+import { startRig } from './rig.ts'
 
 const { server, connect, begin } = await startRig()
 const SIZE = 120

@@ -6,10 +6,10 @@ import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
-import { inTransactionOf, Rig } from '../../support/sources/postgres/operating/rig.js'
-import { startRig } from './rig.js'
+import { expectStats } from '../../support/queues.ts'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.ts'
+import { inTransactionOf, Rig } from '../../support/sources/postgres/operating/rig.ts'
+import { startRig } from './rig.ts'
 
 const { server } = await startRig()
 const YEARLY = { cron: '0 0 1 1 *' }

@@ -2,11 +2,11 @@ import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { pause } from '../../support/real-time.js'
-import { scaled } from '../../support/scale.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { range } from '../../../conformance/wait.ts'
+import { pause } from '../../support/real-time.ts'
+import { scaled } from '../../support/scale.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
 
 ignorePostgresStalls()
 

@@ -4,10 +4,10 @@ import { sqliteBackend } from 'millrace/sqlite'
 import { Workflow } from 'millrace/workflow'
 import pg from 'pg'
 import { expect, it, onTestFinished } from 'vitest'
-import { all, range } from '../../../conformance/wait.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { freshPath } from '../../support/sources/sqlite/rig.js'
-import { drain, startRig } from './rig.js'
+import { all, range } from '../../../conformance/wait.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { freshPath } from '../../support/sources/sqlite/rig.ts'
+import { drain, startRig } from './rig.ts'
 
 const { server, backend, open, connect, begin } = await startRig()
 

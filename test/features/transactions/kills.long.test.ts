@@ -1,11 +1,11 @@
 import { postgresSchema } from 'millrace/postgres'
 import { Schedules } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { Rig } from '../../support/sources/postgres/operating/rig.js'
-import { change } from './reports.js'
-import { startRig } from './rig.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { Rig } from '../../support/sources/postgres/operating/rig.ts'
+import { change } from './reports.ts'
+import { startRig } from './rig.ts'
 
 const { server } = await startRig()
 const program = await bundled(new URL('children/doomed.ts', import.meta.url))

@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto'
 import type { SqlTransaction } from 'millrace'
 import type { Claim } from 'millrace/driver'
 import { expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
-import { startRig } from './rig.js'
+import { range } from '../../../conformance/wait.ts'
+import { expectStats } from '../../support/queues.ts'
+import { pause } from '../../support/real-time.ts'
+import { startRig } from './rig.ts'
 
 const { open, connect, begin } = await startRig()
 

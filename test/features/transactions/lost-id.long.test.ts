@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { startRig } from './rig.js'
+import { range } from '../../../conformance/wait.ts'
+import { startRig } from './rig.ts'
 
 const { server, open, connect, begin } = await startRig()
 

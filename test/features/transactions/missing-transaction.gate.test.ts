@@ -1,8 +1,8 @@
 /** The caller's transaction may be missing, old or lost. */
 import pg from 'pg'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { startRig } from './rig.js'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { startRig } from './rig.ts'
 
 const { server, open, connect, begin } = await startRig()
 

@@ -3,9 +3,9 @@ import { type Backend, consume, type Queue, type QueueOptions } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll, onTestFinished } from 'vitest'
-import { queueOn } from '../../support/queues.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { queueOn } from '../../support/queues.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
 
 export async function startRig() {
   ignorePostgresStalls()

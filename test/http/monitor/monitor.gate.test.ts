@@ -1,7 +1,7 @@
 import { BackendError, BackendUnavailableError, ClosedError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { HOUR_MS, MINUTE_MS, watchMemory } from '../../support/http/monitor/rig.js'
-import { tick } from '../../support/wait.js'
+import { HOUR_MS, MINUTE_MS, watchMemory } from '../../support/http/monitor/rig.ts'
+import { tick } from '../../support/wait.ts'
 
 describe('the overview', () => {
   it('has each queue with its counts, and groups with the names of their topics', async () => {

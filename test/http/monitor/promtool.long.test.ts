@@ -4,9 +4,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { ALERTS, namesIn, pathOf, SCALING, SUCCESS, textOf } from '../../support/http/monitor/prometheus-files.js'
-import { HOUR_MS, ODD_NAMES, watchMemory } from '../../support/http/monitor/rig.js'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.ts'
+import { ALERTS, namesIn, pathOf, SCALING, SUCCESS, textOf } from '../../support/http/monitor/prometheus-files.ts'
+import { HOUR_MS, ODD_NAMES, watchMemory } from '../../support/http/monitor/rig.ts'
 
 function expectSuccess(...args: string[]): void {
   const { status, stdout, stderr } = spawnSync('promtool', args, { encoding: 'utf8' })

@@ -3,11 +3,11 @@ import { Outage, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
-import { evaluateRules } from '../../support/http/monitor/promtool.js'
-import { quiet, wait } from '../../support/pipelines.js'
-import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.js'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.ts'
+import { Monitor } from '../../../src/http/dashboard/monitor/monitor.ts'
+import { evaluateRules } from '../../support/http/monitor/promtool.ts'
+import { quiet, wait } from '../../support/pipelines.ts'
+import { HOUR, MINUTE, SECOND } from '../../support/service-outages/kit.ts'
 
 const SCRAPE_MS = 30 * SECOND
 const SCRAPES = 30

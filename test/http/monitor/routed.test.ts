@@ -1,7 +1,7 @@
 /** The monitor shows the failures of a queue whose dead letters lie in another queue. */
 import { expect, it } from 'vitest'
-import { headersOfOrigin } from '../../../src/contract/reserved/origin.js'
-import { MINUTE_MS, watchMemory } from '../../support/http/monitor/rig.js'
+import { headersOfOrigin } from '../../../src/contract/reserved/origin.ts'
+import { MINUTE_MS, watchMemory } from '../../support/http/monitor/rig.ts'
 
 const letterOf = (queue: string, more = {}) => ({
   headers: { ...headersOfOrigin({ queue, id: 'a', reason: 'Error: no funds', attempts: 3 }), ...more },

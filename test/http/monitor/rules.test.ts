@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
-import { ALERTS, namesIn, SCALING, SUCCESS, textOf } from '../../support/http/monitor/prometheus-files.js'
-import { watchMemory } from '../../support/http/monitor/rig.js'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.ts'
+import { ALERTS, namesIn, SCALING, SUCCESS, textOf } from '../../support/http/monitor/prometheus-files.ts'
+import { watchMemory } from '../../support/http/monitor/rig.ts'
 
 it('uses only the names, labels and codes that the server has', async () => {
   const { make, monitor } = watchMemory()

@@ -2,11 +2,11 @@
 import { type Backend, BackendError } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { entryDueAtOf, entryId } from '../../../src/workflow/listing/run-index.js'
-import type { RunRecord } from '../../../src/workflow/stored/record.js'
-import { watchMemory } from '../../support/http/monitor/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { until } from '../../support/wait.js'
+import { entryDueAtOf, entryId } from '../../../src/workflow/listing/run-index.ts'
+import type { RunRecord } from '../../../src/workflow/stored/record.ts'
+import { watchMemory } from '../../support/http/monitor/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { until } from '../../support/wait.ts'
 
 const NONE = { queued: 0, running: 0, done: 0, failed: 0, cancelled: 0 }
 

@@ -1,7 +1,7 @@
 /** Real pipelines run in virtual time. promtool evaluates `scaling.yml` on their scraped metrics, and the test scales as KEDA would. */
 import { adaptive, batch, bulkhead, flatMapPayload, mapPayload, RetryAfter } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.js'
+import { metricsOf } from '../../../src/http/dashboard/monitor/metrics.ts'
 import {
   type Deployment,
   forAcme,
@@ -10,9 +10,9 @@ import {
   refuse,
   taking,
   withDeployment,
-} from '../../support/diagnosis/deployment.js'
-import { evaluateRules } from '../../support/http/monitor/promtool.js'
-import { upTo, wait } from '../../support/pipelines.js'
+} from '../../support/diagnosis/deployment.ts'
+import { evaluateRules } from '../../support/http/monitor/promtool.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
 
 const SCRAPES = 20
 /** No multiple of the producers' second, so the scrapes see all phases of the traffic. */

@@ -3,10 +3,10 @@ import { Outage, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import type { QueueHistory } from '../../../src/http/dashboard/answers.js'
-import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { viewOf } from '../../support/workflow/world.js'
+import type { QueueHistory } from '../../../src/http/dashboard/answers.ts'
+import { Monitor } from '../../../src/http/dashboard/monitor/monitor.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { viewOf } from '../../support/workflow/world.ts'
 
 /** `watch` resolves to the findings of each poll. */
 function scene({ backlog = 0, everyMs = 0, publishReports }, play) {

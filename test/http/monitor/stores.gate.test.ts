@@ -6,10 +6,10 @@ import type { Backend } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Subscription } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { watchAhead } from '../../support/http/monitor/rig.js'
-import { KINDS, startStores } from '../../support/releases/stores/stores.js'
-import { backendOn, freshServer, inspect } from '../../support/sources/redis/harness.js'
-import { until } from '../../support/wait.js'
+import { watchAhead } from '../../support/http/monitor/rig.ts'
+import { KINDS, startStores } from '../../support/releases/stores/stores.ts'
+import { backendOn, freshServer, inspect } from '../../support/sources/redis/harness.ts'
+import { until } from '../../support/wait.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 

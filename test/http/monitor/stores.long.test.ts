@@ -2,9 +2,9 @@
 import { type Backend, BackendUnavailableError } from 'millrace'
 import { asyncScheduler } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { watchAhead } from '../../support/http/monitor/rig.js'
-import { allKeys, backendOn, freshServer, inspect } from '../../support/sources/redis/harness.js'
-import { until } from '../../support/wait.js'
+import { watchAhead } from '../../support/http/monitor/rig.ts'
+import { allKeys, backendOn, freshServer, inspect } from '../../support/sources/redis/harness.ts'
+import { until } from '../../support/wait.ts'
 
 const watchStore = (store: Backend) => watchAhead(store, asyncScheduler.schedule.bind(asyncScheduler))
 

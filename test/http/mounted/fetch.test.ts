@@ -4,9 +4,9 @@ import type { DashboardOptions } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { refusal } from '../../support/http/client.js'
-import { opened } from '../../support/http/mounted/mounts.js'
-import { tick, until } from '../../support/wait.js'
+import { refusal } from '../../support/http/client.ts'
+import { opened } from '../../support/http/mounted/mounts.ts'
+import { tick, until } from '../../support/wait.ts'
 
 const LARGE = 'x'.repeat(200_000)
 

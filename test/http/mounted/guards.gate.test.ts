@@ -2,10 +2,10 @@ import { InvalidOptionError, Queue, Topic } from 'millrace'
 import { type DashboardAccess, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { ACTION_ROUTES, ACTIONS } from '../../../src/http/actions.js'
-import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
-import { refusal, served } from '../../support/http/client.js'
-import { listening, opened } from '../../support/http/mounted/mounts.js'
+import { ACTION_ROUTES, ACTIONS } from '../../../src/http/actions.ts'
+import { ROUTES } from '../../../src/http/dashboard/routes/table.ts'
+import { refusal, served } from '../../support/http/client.ts'
+import { listening, opened } from '../../support/http/mounted/mounts.ts'
 
 const FORBIDDEN = refusal(403, 'FORBIDDEN')
 const ALL = [

@@ -6,9 +6,9 @@ import { mount } from 'hono/mount'
 import { Queue } from 'millrace'
 import type { Dashboard } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
-import { clientOf, refusal } from '../../support/http/client.js'
-import { listening, opened } from '../../support/http/mounted/mounts.js'
-import { gate, until } from '../../support/wait.js'
+import { clientOf, refusal } from '../../support/http/client.ts'
+import { listening, opened } from '../../support/http/mounted/mounts.ts'
+import { gate, until } from '../../support/wait.ts'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
 

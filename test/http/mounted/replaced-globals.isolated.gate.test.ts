@@ -2,8 +2,8 @@ import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
 import { mount } from 'hono/mount'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { clientOf } from '../../support/http/client.js'
-import { listening, opened } from '../../support/http/mounted/mounts.js'
+import { clientOf } from '../../support/http/client.ts'
+import { listening, opened } from '../../support/http/mounted/mounts.ts'
 
 it('works when Hono has replaced the global Response before the import', async () => {
   const { Request, Response } = globalThis

@@ -1,13 +1,13 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { backendOf } from '../../support/http/backends.js'
-import { clientOf, refusal } from '../../support/http/client.js'
-import { listening, opened } from '../../support/http/mounted/mounts.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { backendOf } from '../../support/http/backends.ts'
+import { clientOf, refusal } from '../../support/http/client.ts'
+import { listening, opened } from '../../support/http/mounted/mounts.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { context, propagation, ROOT_CONTEXT } from '@opentelemetry/api'
 import { openTelemetry } from 'millrace/otel'
 import { expect, it, onTestFinished } from 'vitest'
-import { dashboard } from '../../../src/http/index.js'
-import { storeOf } from '../../support/http/routes/operator.js'
-import { startSdk } from '../../support/otel/sdk.js'
-import { queueOn } from '../../support/queues.js'
+import { dashboard } from '../../../src/http/index.ts'
+import { storeOf } from '../../support/http/routes/operator.ts'
+import { startSdk } from '../../support/otel/sdk.ts'
+import { queueOn } from '../../support/queues.ts'
 
 const contextOf = (digit: string) => ({
   traceparent: `00-${digit.repeat(32)}-b7ad6b7169203331-01`,

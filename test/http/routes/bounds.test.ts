@@ -1,10 +1,10 @@
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { refusal } from '../../support/http/client.js'
-import { bury, killAll, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { tick } from '../../support/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { refusal } from '../../support/http/client.ts'
+import { bury, killAll, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { tick } from '../../support/wait.ts'
 
 function setUp() {
   const backend = storeOf('memory')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { DeadStep } from '../../../src/http/dashboard/answers.js'
-import { refusal } from '../../support/http/client.js'
-import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import type { DeadStep } from '../../../src/http/dashboard/answers.ts'
+import { refusal } from '../../support/http/client.ts'
+import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 const countsOf = (steps: readonly DeadStep[]) => steps.map(({ count }) => count)
 const mixed = (count: number) =>

@@ -1,6 +1,5 @@
 /** The OpenAPI file, as tests read it. */
 import { Ajv2020 } from 'ajv/dist/2020.js'
-// biome-ignore lint/correctness/useImportExtensions: the file is JSON
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
 
 export interface Schema {

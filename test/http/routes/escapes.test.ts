@@ -1,8 +1,8 @@
 import { bytes } from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace, openStore } from '../../support/cli/in-process.js'
-import { operatorOf } from '../../support/http/routes/operator.js'
-import { all } from '../../support/workflow/world.js'
+import { millrace, openStore } from '../../support/cli/in-process.ts'
+import { operatorOf } from '../../support/http/routes/operator.ts'
+import { all } from '../../support/workflow/world.ts'
 
 it.each([
   ['Müller', String.raw`"M\u00fcller"`, 1],

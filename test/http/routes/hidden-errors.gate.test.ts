@@ -19,10 +19,10 @@ import {
 } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { withoutQuotes } from '../../../src/contract/text/hidden-quotes.js'
-import { workOn } from '../../support/diagnosis/shop.js'
-import { bury, operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
+import { withoutQuotes } from '../../../src/contract/text/hidden-quotes.ts'
+import { workOn } from '../../support/diagnosis/shop.ts'
+import { bury, operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
 
 const SECRET = 'sesame'
 const validate = (value: unknown) => ({ issues: [{ message: `expected a number, received ${JSON.stringify(value)}` }] })

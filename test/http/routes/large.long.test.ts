@@ -1,9 +1,9 @@
 /** The routes bound their work and their answers, however much the store holds. */
 import { Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { bury, idsOf, inLetters, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { bury, idsOf, inLetters, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 function setUp() {
   const backend = storeOf('memory')

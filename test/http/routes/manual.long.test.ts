@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net'
 import { promisify } from 'node:util'
 import { dashboard } from 'millrace/http'
 import { expect, it, onTestFinished } from 'vitest'
-import { killAll, storeOf } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
+import { killAll, storeOf } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
 
 it('the walk-through of the operating routes prints what it says', async () => {
   const page = readFileSync(new URL('../../../docs/manual/http.md', import.meta.url), 'utf8')

@@ -3,12 +3,12 @@ import express from 'express'
 import type { Backend } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { listening } from '../../support/http/mounted/mounts.js'
-import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { OTHER_SCENES } from '../../support/page/scenes/others.js'
-import { QUEUE_SCENES } from '../../support/page/scenes/queues.js'
-import { letClockMove, type Scene } from '../../support/page/scenes/scene.js'
-import { onServer, onSqlite } from '../../support/page/stores.js'
+import { listening } from '../../support/http/mounted/mounts.ts'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { OTHER_SCENES } from '../../support/page/scenes/others.ts'
+import { QUEUE_SCENES } from '../../support/page/scenes/queues.ts'
+import { letClockMove, type Scene } from '../../support/page/scenes/scene.ts'
+import { onServer, onSqlite } from '../../support/page/stores.ts'
 
 const ALL_SCENES = { ...QUEUE_SCENES, ...OTHER_SCENES }
 /** Says that a request has changed something. */

@@ -1,13 +1,12 @@
 import { Validator } from '@seriousme/openapi-schema-validator'
 import { describe, expect, it } from 'vitest'
-import { ACTION_ROUTES } from '../../../src/http/actions.js'
-// biome-ignore lint/correctness/useImportExtensions: the file is JSON
+import { ACTION_ROUTES } from '../../../src/http/actions.ts'
 import file from '../../../src/http/dashboard/openapi.json' with { type: 'json' }
-import { ROUTES } from '../../../src/http/dashboard/routes/table.js'
-import { VERSION } from '../../../src/http/dashboard/version.js'
-import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { argumentsOf, OPERATIONS, resolved } from './described.js'
-import { takeTour } from './tour.js'
+import { ROUTES } from '../../../src/http/dashboard/routes/table.ts'
+import { VERSION } from '../../../src/http/dashboard/version.ts'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { argumentsOf, OPERATIONS, resolved } from './described.ts'
+import { takeTour } from './tour.ts'
 
 const SERVED = [
   ...ACTION_ROUTES.map((route) => ({ ...route, action: route.path.split('/').slice(3).join('-') })),
@@ -29,7 +28,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
   })
 
   it('has the present types and comments', async () => {
-    const { makeDocument } = await import('../../../scripts/openapi/document.js')
+    const { makeDocument } = await import('../../../scripts/openapi/document.ts')
     expect(file).toEqual(JSON.parse(JSON.stringify(makeDocument())))
   })
 

@@ -1,9 +1,9 @@
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { refusal } from '../../support/http/client.js'
-import { LOCAL_STORES, operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { expectStats, queueOn } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { refusal } from '../../support/http/client.ts'
+import { LOCAL_STORES, operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 describe.each(LOCAL_STORES)('on %s', (kind) => {
   it('takes a removed queue out of the next scrape, and lets a push make it again', async () => {

@@ -1,8 +1,8 @@
 import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { waitOutOutage } from '../../support/diagnosis/failing-keys.js'
-import { LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { expectStats, queueOn } from '../../support/queues.js'
+import { waitOutOutage } from '../../support/diagnosis/failing-keys.ts'
+import { LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -1,12 +1,12 @@
 import { bytes } from 'millrace'
 import type { DashboardOptions } from 'millrace/http'
 import { describe, expect, it } from 'vitest'
-import { messagesOf } from '../../support/cli/in-process.js'
-import { refuseOrders, setRowAside } from '../../support/diagnosis/routed.js'
-import { refusal } from '../../support/http/client.js'
-import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
-import { faultsOf } from './described.js'
+import { messagesOf } from '../../support/cli/in-process.ts'
+import { refuseOrders, setRowAside } from '../../support/diagnosis/routed.ts'
+import { refusal } from '../../support/http/client.ts'
+import { bury, idsOf, killAll, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
+import { faultsOf } from './described.ts'
 
 const [COUNT, REQUEUE] = ['/queues/orders/count-dead', '/queues/orders/requeue-dead']
 const from = 'refused'

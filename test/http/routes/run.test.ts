@@ -1,9 +1,9 @@
 import { consume } from 'millrace'
 import { Task, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { workOn } from '../../support/diagnosis/shop.js'
-import { operatorOf, storeOf } from '../../support/http/routes/operator.js'
-import { until } from '../../support/wait.js'
+import { workOn } from '../../support/diagnosis/shop.ts'
+import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
+import { until } from '../../support/wait.ts'
 
 it.each(['small', 'large'.repeat(1_000)])(
   'shows the input of a run, and how its steps have ended (%#)',

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
-import { layOut } from '../../../src/page/text/json.js'
-import { Scan } from '../../../src/steering/scan.js'
-import { refusal } from '../../support/http/client.js'
-import { bury, idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
+import { layOut } from '../../../src/page/text/json.ts'
+import { Scan } from '../../../src/steering/scan.ts'
+import { refusal } from '../../support/http/client.ts'
+import { bury, idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
 
 describe.each(LOCAL_STORES)('a search on %s', (kind) => {
   function setUp() {

@@ -1,9 +1,9 @@
 /** The answers of the routes stay true while the store moves on. */
 import { NonRetryableError, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { workOn } from '../../support/diagnosis/shop.js'
-import { bury, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { expectStats, queueOn } from '../../support/queues.js'
+import { workOn } from '../../support/diagnosis/shop.ts'
+import { bury, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -1,12 +1,12 @@
 import { Schedules, Workflow } from 'millrace/workflow'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
-import { Scan } from '../../../src/steering/scan.js'
-import { outage, shop } from '../../support/diagnosis/shop.js'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { refusal } from '../../support/http/client.js'
-import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.js'
-import { queueOn } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { Scan } from '../../../src/steering/scan.ts'
+import { outage, shop } from '../../support/diagnosis/shop.ts'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { refusal } from '../../support/http/client.ts'
+import { idsOf, LOCAL_STORES, operatorOf, storeOf, times } from '../../support/http/routes/operator.ts'
+import { queueOn } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 function untilStepsOf(workflow: Workflow<string>, id: string): Promise<void> {
   return until(`run ${id} has a step`, async () => Boolean((await workflow.status(id))?.steps.length))

@@ -1,8 +1,8 @@
 import { batch, collect, type Delivery, filter, mergeMap, pipe, run } from 'millrace'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { expectStats, filled } from '../../support/queues.js'
-import { tick, until } from '../../support/wait.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { expectStats, filled } from '../../support/queues.ts'
+import { tick, until } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

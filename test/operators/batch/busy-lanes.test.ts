@@ -3,8 +3,8 @@ import { batch, drain, forEach, mapPayload, mergeMap, rateLimit, run } from 'mil
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, never, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, never, recorder } from '../../support/stages/calls.ts'
 
 const stage = mapPayload((payload) => payload, { concurrency: 1 })
 

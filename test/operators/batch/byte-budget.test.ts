@@ -2,8 +2,8 @@ import { batch, broadcast, drain, mapPayload, mergeMap } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { ByteBudget } from '../../../src/operators/batch/byte-budget.js'
-import { numbers } from '../../support/pipelines.js'
+import { ByteBudget } from '../../../src/operators/batch/byte-budget.ts'
+import { numbers } from '../../support/pipelines.ts'
 
 const MB = 1_000_000
 

@@ -3,7 +3,7 @@ import { batch, type Delivery, drain, handle, mapBatch, mergeMap, RetryAfter, re
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, wait } from '../../support/pipelines.js'
+import { numbers, quiet, wait } from '../../support/pipelines.ts'
 
 const ALL = ['0', '1', '2', '3']
 

@@ -3,11 +3,11 @@ import { once } from 'node:events'
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { endLeases } from '../../support/end-leases.js'
-import { upTo } from '../../support/pipelines.js'
-import { startRedis } from '../../support/servers/redis-server.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { endLeases } from '../../support/end-leases.ts'
+import { upTo } from '../../support/pipelines.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
 
 const program = await bundled(new URL('children/inserter.ts', import.meta.url))
 

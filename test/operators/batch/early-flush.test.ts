@@ -3,8 +3,8 @@ import { batch, type Delivery, drain, mapPayload, merge, mergeMap, run } from 'm
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { recorder } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { recorder } from '../../support/stages/calls.ts'
 
 const nines = batch({ size: 9, withinMs: 500 })
 

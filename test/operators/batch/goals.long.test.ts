@@ -1,9 +1,9 @@
 import { batch, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { testGoals } from './goals.js'
-import { playBadRows, refusing, SHAPES } from './plays.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { testGoals } from './goals.ts'
+import { playBadRows, refusing, SHAPES } from './plays.ts'
 
 const WORKERS = Object.keys(SHAPES).flatMap((shape) => [1_000, 100, 10].map((size) => ({ shape, size })))
 

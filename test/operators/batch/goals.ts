@@ -1,6 +1,6 @@
 /** The table of decision 0056: how many calls 1,000 rows may cost. */
 import { expect, it } from 'vitest'
-import { has, playBadRows, playCrashes, type Worker } from './plays.js'
+import { has, playBadRows, playCrashes, type Worker } from './plays.ts'
 
 /** Rare bad rows need many batches for a steady mean. */
 const GOALS = [

@@ -2,9 +2,9 @@ import { batch, type Delivery, drain, forEach, mapPayload, mergeMap, pipe, run }
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { takes } from '../../support/marbles/handlers.js'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { failuresOf, recorder } from '../../support/stages/calls.js'
+import { takes } from '../../support/marbles/handlers.ts'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { failuresOf, recorder } from '../../support/stages/calls.ts'
 
 /** Batches of the messages `a1`, `b1`, `a2` and so on, by their letter. Emits their digits. */
 const names = (deliveries: readonly Delivery<string>[]) => deliveries.map(({ id }) => id).join('')

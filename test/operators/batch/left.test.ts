@@ -1,8 +1,8 @@
 import { batch, flatMapPayload, pipe } from 'millrace'
 import { share } from 'rxjs'
 import { aroundEach, expect, it } from 'vitest'
-import { onFakeClock, stopwatch } from '../../support/fake-clock.js'
-import { expectStats, filled } from '../../support/queues.js'
+import { onFakeClock, stopwatch } from '../../support/fake-clock.ts'
+import { expectStats, filled } from '../../support/queues.ts'
 
 aroundEach(onFakeClock)
 

@@ -2,7 +2,7 @@ import { batch, type Delivery, deadLetter, mergeMap, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { of, throwError } from 'rxjs'
 import { describe, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 describe('batch', () => {
   const ids = mergeMap((ds: readonly { id: string }[]) => of(ds.map(({ id }) => id).join('')), 1)

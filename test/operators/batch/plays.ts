@@ -3,10 +3,10 @@ import { batch, type Delivery, mapBatch, mapPayload, mergeMap, Queue, retryLater
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { mortalBackend } from '../../../src/testing/crash-sweep/mortal-backend.js'
-import { quiet, upTo, wait } from '../../support/pipelines.js'
-import { Random } from '../../support/random.js'
-import { never } from '../../support/stages/calls.js'
+import { mortalBackend } from '../../../src/testing/crash-sweep/mortal-backend.ts'
+import { quiet, upTo, wait } from '../../support/pipelines.ts'
+import { Random } from '../../support/random.ts'
+import { never } from '../../support/stages/calls.ts'
 
 export type Rows = Delivery<number>[]
 

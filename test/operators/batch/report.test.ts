@@ -2,7 +2,7 @@ import { batch, type FlowReport, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, worker } from '../../support/pipelines.ts'
 
 /** Fulfils with the handler's details while it works on its first batch. */
 async function detailsOf(source, options) {

@@ -3,10 +3,10 @@ import { batch, drain, mapBatch, mapPayload, mergeMap, retryInPlace, retryLater,
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { GroupSize } from '../../../src/engine/recovery/batches/group-size.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { recorder } from '../../support/stages/calls.js'
-import { has, playCrashes, type Rows, refusing } from './plays.js'
+import { GroupSize } from '../../../src/engine/recovery/batches/group-size.ts'
+import { numbers, quiet, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { recorder } from '../../support/stages/calls.ts'
+import { has, playCrashes, type Rows, refusing } from './plays.ts'
 
 it('an ack after each effect makes that effect happen once', () =>
   marbles(async (helpers) => {

@@ -3,7 +3,7 @@ import { batch, drain, flatMapPayload, mapPayload, mergeMap, pipe, run } from 'm
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 const stage = mapPayload((n) => n, { concurrency: 8 })
 

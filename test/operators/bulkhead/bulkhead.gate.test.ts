@@ -19,9 +19,9 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { crash } from '../../support/marbles/handlers.js'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt } from '../../support/stages/calls.js'
+import { crash } from '../../support/marbles/handlers.ts'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt } from '../../support/stages/calls.ts'
 
 const now = () => rx.asyncScheduler.now()
 const modulo = (keys: number, options = {}) =>

@@ -2,7 +2,7 @@
 import { bulkhead, mergeMap, run, toQueue } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { stopAt } from '../../support/pipelines.js'
+import { stopAt } from '../../support/pipelines.ts'
 
 const BROKER = { broker: { key: ({ payload }) => payload } }
 const forwardIn = (lanes: number) => (flow, target, options) =>

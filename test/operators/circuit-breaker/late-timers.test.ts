@@ -1,7 +1,7 @@
 import { circuitBreaker, merge, mergeMap, pipe, Queue, retryLater, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
 
 it('tries a message although a source without a lane is the first to find the circuit half open', () =>
   onFakeClock(async () => {

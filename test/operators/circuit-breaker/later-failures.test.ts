@@ -2,7 +2,7 @@
 import { circuitBreaker, type Delivery, drain, mergeMap, pipe } from 'millrace'
 import { marbles, type TestQueue } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const QUIET = { onFailure() {} }
 const ONE_ATTEMPT = { maxDeliveries: 1, onWarning() {} }

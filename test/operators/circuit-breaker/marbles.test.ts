@@ -15,9 +15,9 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { filter, map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { counts, failsAfter, takes } from '../../support/marbles/handlers.js'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
+import { counts, failsAfter, takes } from '../../support/marbles/handlers.ts'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.ts'
 
 const breaker = () => circuitBreaker({ failures: 2, windowMs: 10, halfOpenAfterMs: 20 })
 

@@ -2,8 +2,8 @@
 import { batch, circuitBreaker, filter, flatMapPayload, mapPayload, mergeMap, retryLater, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { quiet, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
+import { quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.ts'
 
 const breaker = (halfOpenAfterMs = 20) => circuitBreaker({ failures: 1, windowMs: 9, halfOpenAfterMs })
 const noRetry = retryLater(() => 9_000)

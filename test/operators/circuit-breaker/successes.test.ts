@@ -12,7 +12,7 @@ import {
 } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, upTo, wait } from '../../support/pipelines.js'
+import { numbers, quiet, upTo, wait } from '../../support/pipelines.ts'
 
 const OPTIONS = { failures: 5, failureShare: 0.5, windowMs: 60_000, halfOpenAfterMs: 30_000 }
 const noRetry = retryLater(() => 900_000)

@@ -1,8 +1,8 @@
 import { circuitBreaker, mergeMap, pipe, run } from 'millrace'
 import { aroundEach, describe, expect, it, vi } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { memoryQueue } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { memoryQueue } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

@@ -14,7 +14,7 @@ import {
 import { memoryBackend } from 'millrace/memory'
 import { tap } from 'rxjs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Encoded } from '../../../src/contract/codecs/codec.js'
+import { Encoded } from '../../../src/contract/codecs/codec.ts'
 
 const isText = (value: unknown) => (typeof value === 'string' ? { value } : { issues: [{ message: 'is no text' }] })
 const schema = { '~standard': { version: 1, vendor: 'test', validate: isText } } as const

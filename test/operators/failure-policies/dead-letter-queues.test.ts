@@ -1,7 +1,7 @@
 import { BackendError, deadLetter, mergeMap, pipe, Queue, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 it('a dead-letter queue on another backend gets a message once, and the outcome is dead', () =>
   marbles(async ({ testQueue }) => {

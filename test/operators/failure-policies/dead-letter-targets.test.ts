@@ -1,7 +1,7 @@
 import { concatMap, deadLetter, drain, retryInPlace } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet } from '../../support/pipelines.js'
+import { numbers, quiet } from '../../support/pipelines.ts'
 
 const when = () => false
 

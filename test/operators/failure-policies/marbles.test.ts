@@ -2,9 +2,9 @@ import { deadLetter, drain, mergeMap, pipe, Queue, retryInPlace, retryLater } fr
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsAfter, failsOnce } from '../../support/marbles/handlers.js'
-import { numbers, quiet } from '../../support/pipelines.js'
-import { failsFirst } from '../../support/stages/calls.js'
+import { failsAfter, failsOnce } from '../../support/marbles/handlers.ts'
+import { numbers, quiet } from '../../support/pipelines.ts'
+import { failsFirst } from '../../support/stages/calls.ts'
 
 describe('retryLater', () => {
   it('frees the lane at once', () =>

@@ -2,9 +2,9 @@
 import { consume, deadLetter, drain, flatMapPayload, mergeMap, pipe } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { intercepted } from '../../support/intercepted.js'
-import { quiet } from '../../support/pipelines.js'
-import { queueOn } from '../../support/queues.js'
+import { intercepted } from '../../support/intercepted.ts'
+import { quiet } from '../../support/pipelines.ts'
+import { queueOn } from '../../support/queues.ts'
 
 function decline(): never {
   throw new Error('no funds')

@@ -17,7 +17,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 describe('flatMapPayload', () => {
   it('acks a message after its last part, with one lane, and at once without parts', () =>

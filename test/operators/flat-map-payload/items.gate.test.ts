@@ -5,8 +5,8 @@ import { drain, flatMapPayload, mergeMap, pipe, RetryAfter, retryInPlace, run } 
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, never } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, never } from '../../support/stages/calls.ts'
 
 /** Drains one message with one attempt, and returns the messages of its failures. */
 async function failuresOf(helpers, ...operators): Promise<string[]> {

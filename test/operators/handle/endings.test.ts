@@ -3,8 +3,8 @@ import { drain, forEach, handle, mapPayload, mergeMap, mergeMapSettled, run } fr
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { never, untilAborted } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { never, untilAborted } from '../../support/stages/calls.ts'
 
 describe('handle', () => {
   const cutAt5 = (work) => rx.mergeMap((each) => handle(work)(each).pipe(rx.takeUntil(rx.timer(5))))

@@ -3,8 +3,8 @@ import { batch, type Delivery, drain, type Flow, handle, mapPayload, merge, merg
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsAfter, frames, takes } from '../../support/marbles/handlers.js'
-import { recordWarnings } from '../../support/marbles/warnings.js'
+import { failsAfter, frames, takes } from '../../support/marbles/handlers.ts'
+import { recordWarnings } from '../../support/marbles/warnings.ts'
 
 const hangs = () => new Promise<never>(() => {})
 

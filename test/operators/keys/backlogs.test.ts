@@ -15,7 +15,7 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const now = () => rx.asyncScheduler.now()
 /** An operator with `by` skips keys only under this option. */

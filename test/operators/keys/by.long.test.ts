@@ -1,7 +1,7 @@
 import { bulkhead, flatMapPayload, mergeMap, oneAtATime } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 // One waiting delivery fills the look-ahead, and pauses its split.
 const tinyBulkhead = (options) => bulkhead({ ...options, concurrency: 1, lookAheadBytes: 1 })

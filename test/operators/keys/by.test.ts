@@ -15,9 +15,9 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait, worker } from '../../support/pipelines.js'
-import { countRemembered } from '../../support/remembered.js'
-import { claimedAt, failuresOf } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait, worker } from '../../support/pipelines.ts'
+import { countRemembered } from '../../support/remembered.ts'
+import { claimedAt, failuresOf } from '../../support/stages/calls.ts'
 
 const by = ({ payload }) => [['a', 1], ['a', '1'], ['a,1']][payload % 3]
 

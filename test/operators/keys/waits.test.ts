@@ -15,9 +15,9 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { crash } from '../../support/marbles/handlers.js'
-import { stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder, untilAborted } from '../../support/stages/calls.js'
+import { crash } from '../../support/marbles/handlers.ts'
+import { stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 /** In `'a1 b1@5'`, `a1` is in the queue from the start, and `b1` arrives in frame 5. */
 async function queueOf({ testQueue }: MarbleHelpers, arrivals: string, options = {}) {

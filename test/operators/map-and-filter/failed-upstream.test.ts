@@ -3,8 +3,8 @@ import { batch, broadcast, filter, flatMapPayload, mapPayload, mergeMap, oneAtAT
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, worker } from '../../support/pipelines.js'
-import { failuresOf, recorder } from '../../support/stages/calls.js'
+import { numbers, worker } from '../../support/pipelines.ts'
+import { failuresOf, recorder } from '../../support/stages/calls.ts'
 
 it.each([
   ['filter', (look) => filter(look, { otherwise: 'ack' })],

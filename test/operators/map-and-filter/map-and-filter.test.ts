@@ -1,8 +1,8 @@
 import { bytes, collect, concatMap, filter, InvalidOptionError, mapPayload, pipe } from 'millrace'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock } from '../../support/fake-clock.js'
-import { expectStats, filled, memoryQueue } from '../../support/queues.js'
-import { until } from '../../support/wait.js'
+import { onFakeClock } from '../../support/fake-clock.ts'
+import { expectStats, filled, memoryQueue } from '../../support/queues.ts'
+import { until } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

@@ -2,9 +2,9 @@ import { type Delivery, deadLetter, drain, filter, mapPayload, mergeMap, pipe } 
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames, takes } from '../../support/marbles/handlers.js'
-import { numbers, quiet, wait } from '../../support/pipelines.js'
-import { never } from '../../support/stages/calls.js'
+import { frames, takes } from '../../support/marbles/handlers.ts'
+import { numbers, quiet, wait } from '../../support/pipelines.ts'
+import { never } from '../../support/stages/calls.ts'
 
 describe('filter and mapPayload', () => {
   it.each([

@@ -2,8 +2,8 @@
 import { drain, HandlerTimeoutError, mapPayload, mergeMap, oneAtATime, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
-import { failsFirst, failuresOf, never, untilAborted } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.ts'
+import { failsFirst, failuresOf, never, untilAborted } from '../../support/stages/calls.ts'
 
 it('the time limit and the grace end a stage that ignores its signal', () =>
   marbles(async (helpers) => {

@@ -17,7 +17,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.ts'
 
 describe('mapPayload with lanes', () => {
   it('has its own lanes, adds them to the bound on claims, and acks only what was saved', () =>

@@ -3,8 +3,8 @@ import { bytes, concatMap, deadLetter, drain, filter, mapPayload, RetryAfter, ru
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { failsFirst, never, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { failsFirst, never, recorder } from '../../support/stages/calls.ts'
 
 it.each([
   ['ack', true, '1@0'],

@@ -16,8 +16,8 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { failsFirst, failuresOf, never, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { failsFirst, failuresOf, never, recorder } from '../../support/stages/calls.ts'
 
 const tens = () => batch({ size: 10, withinMs: 5 })
 const sorted = (all: number[]) => all.toSorted((one, other) => one - other)

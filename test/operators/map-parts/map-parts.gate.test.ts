@@ -17,8 +17,8 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { failsFirst, failuresOf } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { failsFirst, failuresOf } from '../../support/stages/calls.ts'
 
 /** Later parts end first. */
 const tenfold = (calls: number[] = []) =>

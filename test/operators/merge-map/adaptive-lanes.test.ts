@@ -2,7 +2,7 @@
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, map } from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
 
 const [CAPACITY, CALL_MS, RUN_MS] = [12, 100, 6_000]
 

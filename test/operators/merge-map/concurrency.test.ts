@@ -18,10 +18,10 @@ import {
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject, EMPTY, NEVER, type Observable, of, Subject, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { asyncContext } from '../../support/async-context.js'
-import { counts, frames, takes } from '../../support/marbles/handlers.js'
-import { numbers, worker } from '../../support/pipelines.js'
-import { claimedAt } from '../../support/stages/calls.js'
+import { asyncContext } from '../../support/async-context.ts'
+import { counts, frames, takes } from '../../support/marbles/handlers.ts'
+import { numbers, worker } from '../../support/pipelines.ts'
+import { claimedAt } from '../../support/stages/calls.ts'
 
 describe('a concurrency that is an Observable', () => {
   it.each([

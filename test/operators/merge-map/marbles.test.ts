@@ -2,9 +2,9 @@ import { collect, concatMap, drain, mergeMap, mergeMapSettled, pipe } from 'mill
 import { marbles } from 'millrace/testing'
 import { map } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsAfter, pipelined, takes } from '../../support/marbles/handlers.js'
-import { numbers, wait, worker } from '../../support/pipelines.js'
-import { claimedAt } from '../../support/stages/calls.js'
+import { failsAfter, pipelined, takes } from '../../support/marbles/handlers.ts'
+import { numbers, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt } from '../../support/stages/calls.ts'
 
 describe('mergeMap and concatMap', () => {
   it('mergeMap emits results as they are ready', () =>

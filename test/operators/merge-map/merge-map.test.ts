@@ -10,9 +10,9 @@ import {
 } from 'millrace'
 import { map, NEVER, of, take, throwError, timer } from 'rxjs'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { expectStats, filled, memoryQueue } from '../../support/queues.js'
-import { gate, tick } from '../../support/wait.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { expectStats, filled, memoryQueue } from '../../support/queues.ts'
+import { gate, tick } from '../../support/wait.ts'
 
 aroundEach(onFakeClock)
 

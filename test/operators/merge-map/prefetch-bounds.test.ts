@@ -3,8 +3,8 @@ import { collect, mergeMap, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, recorder, untilAborted } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 it.each([
   [1, 4, 2],

@@ -2,7 +2,7 @@
 import { consume, type Delivery, drain, mergeMap, pipe } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { crash, frames, pipelined, takes } from '../../support/marbles/handlers.js'
+import { crash, frames, pipelined, takes } from '../../support/marbles/handlers.ts'
 
 describe('prefetch', () => {
   it('lets a lane wait neither for a claim nor for an ack', () =>

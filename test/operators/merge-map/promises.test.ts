@@ -3,7 +3,7 @@ import { batch, collect, drain, mapPayload, mergeMap, mergeMapSettled, pipe, run
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, wait, worker } from '../../support/pipelines.ts'
 
 it.each([
   ['all are promises', {}, (save) => save],

@@ -1,7 +1,7 @@
 import { collect, mergeMapSettled } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet } from '../../support/pipelines.js'
+import { numbers, quiet } from '../../support/pipelines.ts'
 
 it.each([
   ['neither a value nor an error', async () => {}, { outcome: 'acked' }],

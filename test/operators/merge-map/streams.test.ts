@@ -16,8 +16,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { failuresOf, never } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { failuresOf, never } from '../../support/stages/calls.ts'
 
 it.each([
   ['a Node stream', () => Readable.from([1, 2])],

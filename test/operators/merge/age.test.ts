@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Age } from '../../../src/operators/merge/age.js'
+import { Age } from '../../../src/operators/merge/age.ts'
 
 /** The claims of messages that have waited so long, from a store whose clock shows 5,000. */
 const waited = (...times: number[]) =>

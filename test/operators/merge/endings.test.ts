@@ -3,8 +3,8 @@ import { CancelledError, ClosedError, handle, merge, mergeMap, run } from 'millr
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { never, untilAborted } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { never, untilAborted } from '../../support/stages/calls.ts'
 
 describe('merge', () => {
   it('names the place of a wrong source in its pair', () => {

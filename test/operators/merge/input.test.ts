@@ -1,10 +1,10 @@
 /** The throttle of one merged source. Each test plays both the claim loop and the merge that assigns the lanes. */
 import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { Claimant } from '../../../src/engine/source/throttles.js'
-import { MergeInput, type Share } from '../../../src/operators/merge/input.js'
-import { HandClock } from '../../support/hand-clock.js'
-import { numbers, wait } from '../../support/pipelines.js'
+import { Claimant } from '../../../src/engine/source/throttles.ts'
+import { MergeInput, type Share } from '../../../src/operators/merge/input.ts'
+import { HandClock } from '../../support/hand-clock.ts'
+import { numbers, wait } from '../../support/pipelines.ts'
 
 /** Plays a test with an input whose loop wants three messages, and with two claims that its store can grant. */
 function play(share: Partial<Share>, test: (rig) => unknown) {

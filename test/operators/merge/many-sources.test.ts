@@ -3,7 +3,7 @@ import { batch, filter, merge, mergeMap, pipe, retryLater, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.ts'
 
 it.each([
   ['sources', rx.identity],

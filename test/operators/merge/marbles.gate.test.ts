@@ -15,7 +15,7 @@ import {
 import { cancelSweep, marbles, type TestQueue } from 'millrace/testing'
 import { combineLatest, map, noop, tap } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { failsAfter, frames, takes } from '../../support/marbles/handlers.js'
+import { failsAfter, frames, takes } from '../../support/marbles/handlers.ts'
 
 /** Returns the most claims that the stores of these queues have held together. */
 function mostHeld(...queues: readonly TestQueue<string>[]): () => number {

@@ -1,7 +1,7 @@
 import { merge, mergeMap, pipe } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { worker } from '../../support/pipelines.js'
+import { worker } from '../../support/pipelines.ts'
 
 it('a cancel at any instant loses nothing while a source ages', async () => {
   const { runs } = await cancelSweep({

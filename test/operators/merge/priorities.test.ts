@@ -2,7 +2,7 @@ import { batch, drain, InvalidOptionError, mapPayload, merge, mergeMap, pipe, ru
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const now = () => rx.asyncScheduler.now()
 

@@ -2,7 +2,7 @@ import { type Delivery, type MergeOptions, merge, mergeMap, pipe, run } from 'mi
 import { type MarbleHelpers, marbles, type TestQueue, type TestQueueOptions } from 'millrace/testing'
 import type { Observable } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { frames } from '../../support/marbles/handlers.js'
+import { frames } from '../../support/marbles/handlers.ts'
 
 const HANDLED = 600
 

@@ -3,8 +3,8 @@ import { circuitBreaker, drain, mapPayload, merge, mergeMap, run } from 'millrac
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.js'
+import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, recorder } from '../../support/stages/calls.ts'
 
 const entries = (letters: string) => [...letters].map((payload) => ({ payload }))
 

@@ -32,8 +32,8 @@ import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { lastValueFrom, type Observable, of } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers } from '../../support/pipelines.js'
-import { expectStats, filled, memoryQueue } from '../../support/queues.js'
+import { numbers } from '../../support/pipelines.ts'
+import { expectStats, filled, memoryQueue } from '../../support/queues.ts'
 
 const work = () => {}
 const acks = mergeMap(work, 1)

@@ -22,7 +22,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles, testDelivery } from 'millrace/testing'
 import { BehaviorSubject } from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
 
 const work = () => {}
 const fail = () => Promise.reject(new Error('no'))

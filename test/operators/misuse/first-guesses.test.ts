@@ -6,7 +6,7 @@ import { Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { programOf } from '../../support/examples/recipes/excerpt.js'
+import { programOf } from '../../support/examples/recipes/excerpt.ts'
 
 const backend = memoryBackend()
 const queue = new Queue('jobs', { backend })

@@ -6,7 +6,7 @@ import { marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 const work = () => wait(10)
 const saying = (text: RegExp) => [{ message: expect.stringMatching(text) }]

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { ROOT } from '../../support/test-files.js'
+import { ROOT } from '../../support/test-files.ts'
 
 const HEAD = `
   import * as m from 'millrace'

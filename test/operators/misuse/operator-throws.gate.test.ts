@@ -19,7 +19,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 const work = () => wait(10)
 const userOf = ({ payload }) => payload.user.id

@@ -15,7 +15,7 @@ import {
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
 
 const slow = () => wait(1).then(() => 'done')
 

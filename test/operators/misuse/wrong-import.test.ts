@@ -3,7 +3,7 @@ import { batch, type Delivery, handle, mapPayload, pipe, retryLater } from 'mill
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 const ship = () => wait(100)
 const ackLater = (delivery: Delivery<string>) => wait(2_000).then(() => delivery.ack())

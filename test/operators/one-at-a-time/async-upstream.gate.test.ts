@@ -3,7 +3,7 @@ import { drain, filter, flatMapPayload, mapPayload, mergeMap, oneAtATime, pipe, 
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const byKey = (payloads: number[]) => payloads.toSorted((one, other) => (one % 3) - (other % 3))
 const byPayload = () => oneAtATime<number>({ by: ({ payload }) => payload % 3 })

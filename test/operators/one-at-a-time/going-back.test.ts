@@ -2,7 +2,7 @@
 import { drain, filter, flatMapPayload, mapParts, mergeMap, oneAtATime, pipe, RetryAfter, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 it('they do not keep alive the parts that they wait for, if a filter hangs on those', () =>
   marbles(async (helpers) => {

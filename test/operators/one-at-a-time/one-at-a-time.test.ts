@@ -20,7 +20,7 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
 
 const now = () => rx.asyncScheduler.now()
 const modulo = (keys: number, options = {}) => oneAtATime<number>({ by: ({ payload }) => payload % keys, ...options })

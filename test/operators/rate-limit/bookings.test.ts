@@ -6,10 +6,10 @@ import { mapPayload, mergeMap, RetryAfter, rateLimit, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { intercepted } from '../../support/intercepted.js'
-import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { failsFirst, recorder } from '../../support/stages/calls.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { intercepted } from '../../support/intercepted.ts'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { failsFirst, recorder } from '../../support/stages/calls.ts'
 
 const RATE = { limit: 10, perMs: 1_000 }
 const HIGH = { limit: 1_000, burst: 1_000 }

@@ -1,8 +1,8 @@
 import { flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { onFleet } from './fleet.js'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { onFleet } from './fleet.ts'
 
 const cost = ({ payload }) => payload
 

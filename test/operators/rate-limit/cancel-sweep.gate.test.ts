@@ -1,7 +1,7 @@
 import { batch, flatMapPayload, mergeMap, pipe, rateLimit, retryInPlace } from 'millrace'
 import { cancelSweep } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 const limit = () => rateLimit({ limit: 1, perMs: 3 })
 

@@ -4,9 +4,9 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { intercepted } from '../../support/intercepted.js'
-import { numbers, stopAt, upTo, wait } from '../../support/pipelines.js'
-import { claimedAt, recorder } from '../../support/stages/calls.js'
+import { intercepted } from '../../support/intercepted.ts'
+import { numbers, stopAt, upTo, wait } from '../../support/pipelines.ts'
+import { claimedAt, recorder } from '../../support/stages/calls.ts'
 
 const takes = (ms: number) => mapPayload((n) => wait(ms).then(() => n))
 

@@ -1,9 +1,9 @@
 import { flatMapPayload, mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
-import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { scaled } from '../../support/scale.js'
-import { onFleet } from './fleet.js'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { scaled } from '../../support/scale.ts'
+import { onFleet } from './fleet.ts'
 
 it.each(upTo(scaled(24)))('fleet %d keeps its limits through freezes, stops, outages and lost answers', (seed) =>
   onFleet(async (fleet) => {

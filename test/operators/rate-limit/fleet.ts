@@ -2,9 +2,9 @@
 import { type Backend, BackendUnavailableError, pipe, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import type { Call } from '../../support/operators/rate-limit/windows.js'
-import { wait } from '../../support/pipelines.js'
-import { gate } from '../../support/wait.js'
+import type { Call } from '../../support/operators/rate-limit/windows.ts'
+import { wait } from '../../support/pipelines.ts'
+import { gate } from '../../support/wait.ts'
 
 export function onFleet(play: (fleet: Fleet) => Promise<void>, seed = 1): Promise<void> {
   return marbles(

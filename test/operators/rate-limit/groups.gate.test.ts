@@ -1,10 +1,10 @@
 /** A quick shared limit with a `burst` books its calls in groups. The pipeline is that of the guide's import. */
 import { batch, flatMapPayload, mapPayload, mergeMap, rateLimit } from 'millrace'
 import { expect, it } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { type Fleet, onFleet, type Worker } from './fleet.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { type Fleet, onFleet, type Worker } from './fleet.ts'
 
 const RATE = { limit: 50, perMs: 1_000, burst: 5 }
 

@@ -1,9 +1,9 @@
 import { batch, flatMapPayload, mergeMap, oneAtATime, pipe, RetryAfter, rateLimit } from 'millrace'
 import { brokerSource } from 'millrace/broker'
 import { describe, expect, it } from 'vitest'
-import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { onFleet, Worker } from './fleet.js'
+import { peakOf, shareOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { onFleet, Worker } from './fleet.ts'
 
 const RATE = { limit: 4, perMs: 1_000 }
 const many = (count: number, ...keys: unknown[]) => upTo(count).flatMap(() => keys)

@@ -1,8 +1,8 @@
 import { mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { peakOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { onFleet } from './fleet.js'
+import { peakOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { onFleet } from './fleet.ts'
 
 const HOUR_MS = 3_600_000
 const many = (count: number, ...keys: unknown[]) => upTo(count).flatMap(() => keys)

@@ -1,12 +1,12 @@
 /** The quota of one key, on a clock that the test moves. The test also answers each request of a shared quota. */
 import { describe, expect, it, vi } from 'vitest'
-import { RatePayment, UNTIL_WOKEN } from '../../../src/engine/step/rates/rate-window.js'
-import { BookingLine } from '../../../src/operators/rate-limit/booking-line.js'
-import { Limit } from '../../../src/operators/rate-limit/limit.js'
-import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.js'
-import { SharedQuota } from '../../../src/operators/rate-limit/shared-quota.js'
-import { HandClock } from '../../support/hand-clock.js'
-import { upTo } from '../../support/pipelines.js'
+import { RatePayment, UNTIL_WOKEN } from '../../../src/engine/step/rates/rate-window.ts'
+import { BookingLine } from '../../../src/operators/rate-limit/booking-line.ts'
+import { Limit } from '../../../src/operators/rate-limit/limit.ts'
+import { LocalQuota } from '../../../src/operators/rate-limit/local-quota.ts'
+import { SharedQuota } from '../../../src/operators/rate-limit/shared-quota.ts'
+import { HandClock } from '../../support/hand-clock.ts'
+import { upTo } from '../../support/pipelines.ts'
 
 const TERMS = { limit: 10, perMs: 1_000, burst: 1 }
 const HIGH = { limit: 1_000 }

@@ -21,8 +21,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 const now = () => rx.asyncScheduler.now()
 const perSecond = (limit: number) => rateLimit({ limit, perMs: 1_000 })

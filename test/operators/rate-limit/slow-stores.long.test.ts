@@ -1,10 +1,10 @@
 /** A shared limit on a store that is busy, far away or uneven. */
 import { mergeMap, RetryAfter, rateLimit } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { askLimit } from '../../../src/diagnosis/shared-limit.js'
-import { peakOf } from '../../support/operators/rate-limit/windows.js'
-import { upTo, wait } from '../../support/pipelines.js'
-import { type Fleet, onFleet } from './fleet.js'
+import { askLimit } from '../../../src/diagnosis/shared-limit.ts'
+import { peakOf } from '../../support/operators/rate-limit/windows.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { type Fleet, onFleet } from './fleet.ts'
 
 const RATE = { limit: 2, perMs: 1_000 }
 

@@ -8,11 +8,11 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, describe, expect, it } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { upTo } from '../../support/pipelines.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { upTo } from '../../support/pipelines.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

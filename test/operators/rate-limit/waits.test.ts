@@ -3,9 +3,9 @@ import { batch, drain, flatMapPayload, mapPayload, mergeMap, RetryAfter, rateLim
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { countRemembered } from '../../support/remembered.js'
-import { claimedAt, failsFirst, failuresOf, recorder } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { countRemembered } from '../../support/remembered.ts'
+import { claimedAt, failsFirst, failuresOf, recorder } from '../../support/stages/calls.ts'
 
 const byKey = (options = {}) => rateLimit({ limit: 100, perMs: 100, by: () => 'a', ...options })
 

@@ -3,7 +3,7 @@ import { batch, broadcast, collect, concatMap, route, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait, worker } from '../../support/pipelines.js'
+import { numbers, stopAt, wait, worker } from '../../support/pipelines.ts'
 
 const breaks = rx.pipe(
   concatMap(worker(5)),

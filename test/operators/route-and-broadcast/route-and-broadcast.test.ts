@@ -21,9 +21,9 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.js'
-import { filled } from '../../support/queues.js'
-import { failuresOf, untilAborted } from '../../support/stages/calls.js'
+import { numbers, quiet, stopAt, upTo, wait, worker } from '../../support/pipelines.ts'
+import { filled } from '../../support/queues.ts'
+import { failuresOf, untilAborted } from '../../support/stages/calls.ts'
 
 describe('route and broadcast', () => {
   it('route gives each branch its own batch and lanes, and claims no more than all hold', () =>

@@ -3,8 +3,8 @@ import { batch, type Delivery, drain, flatMapPayload, mergeMap, pipe, RetryAfter
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.js'
-import { fileOf, sorted } from '../../support/splits/kit.js'
+import { numbers, quiet, upTo, wait, worker } from '../../support/pipelines.ts'
+import { fileOf, sorted } from '../../support/splits/kit.ts'
 
 type Row = Delivery<number>
 class BadRow extends Error {}

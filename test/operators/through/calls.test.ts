@@ -3,8 +3,8 @@ import { getEventListeners } from 'node:events'
 import { drain, mergeMap, run, through } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { expect, it, vi } from 'vitest'
-import { numbers, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, never, recorder, untilAborted } from '../../support/stages/calls.js'
+import { numbers, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, never, recorder, untilAborted } from '../../support/stages/calls.ts'
 
 const save = mergeMap(() => wait(15), 2)
 

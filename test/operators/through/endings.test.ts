@@ -3,9 +3,9 @@ import { batch, drain, mapPayload, mergeMap, RetryAfter, run, through } from 'mi
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it, vi } from 'vitest'
-import { numbers, quiet, stopAt, wait } from '../../support/pipelines.js'
-import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.js'
-import { expectUnfinished } from '../../support/unfinished.js'
+import { numbers, quiet, stopAt, wait } from '../../support/pipelines.ts'
+import { claimedAt, failsFirst, failuresOf, never, recorder, untilAborted } from '../../support/stages/calls.ts'
+import { expectUnfinished } from '../../support/unfinished.ts'
 
 const save = mergeMap(() => {}, 1)
 

@@ -2,7 +2,7 @@
 import { consume, Queue } from 'millrace'
 import { openTelemetry } from 'millrace/otel'
 import { sqliteBackend } from 'millrace/sqlite'
-import { startTracing } from '../../support/otel/tracing.js'
+import { startTracing } from '../../support/otel/tracing.ts'
 
 const { exporter, tracerProvider } = startTracing()
 const orders = new Queue('orders', { backend: sqliteBackend(process.argv[2] as string), middleware: [openTelemetry()] })

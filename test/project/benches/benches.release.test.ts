@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT, run } from '../../support/package/run.js'
+import { ROOT, run } from '../../support/package/run.ts'
 
 /** `figures.ts` runs other benches, and has its own test. */
 const BENCHES = readdirSync(join(ROOT, 'bench')).filter((file) => file.endsWith('.ts') && file !== 'figures.ts')

@@ -3,8 +3,8 @@ import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { PLACES } from '../../../bench/support/figures/places.js'
-import { manifest, ROOT, run } from '../../support/package/run.js'
+import { PLACES } from '../../../bench/support/figures/places.ts'
+import { manifest, ROOT, run } from '../../support/package/run.ts'
 
 const PAGE = 'docs/manual/performance.md'
 const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }

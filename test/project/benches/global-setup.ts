@@ -2,10 +2,10 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { installPeers } from '../../../bench/support/peers.js'
-import { LAST_RELEASE } from '../../../bench/support/release/last.js'
-import { packed } from '../../support/package/pack.js'
-import { buildRelease } from '../../support/releases/live/build-release.js'
+import { installPeers } from '../../../bench/support/peers.ts'
+import { LAST_RELEASE } from '../../../bench/support/release/last.ts'
+import { packed } from '../../support/package/pack.ts'
+import { buildRelease } from '../../support/releases/live/build-release.ts'
 
 export async function setup(): Promise<void> {
   await packed()

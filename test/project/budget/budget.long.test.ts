@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BUDGET, CASES, measure, NODE, risesOf } from './measure.js'
+import { BUDGET, CASES, measure, NODE, risesOf } from './measure.ts'
 
 it.for(Object.entries(CASES))('%s stays within its budget', async ([name, each], { skip }) => {
   skip(NODE !== BUDGET.node, `each version of V8 has other counts, and the budget is for Node ${BUDGET.node}`)

@@ -1,6 +1,6 @@
 /** `npm run budget -- "REASON"` makes today's costs the budget. Without a reason, it only lowers figures. */
 import { writeFileSync } from 'node:fs'
-import { BUDGET, BUDGET_FILE, type Budget, CASES, type Cost, measure, NODE, risesOf } from './measure.js'
+import { BUDGET, BUDGET_FILE, type Budget, CASES, type Cost, measure, NODE, risesOf } from './measure.ts'
 
 const reason = process.argv.slice(2).join(' ').trim()
 

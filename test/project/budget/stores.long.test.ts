@@ -9,10 +9,10 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { waitingHandlers } from './waiting-handlers.js'
+import { range } from '../../../conformance/wait.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { waitingHandlers } from './waiting-handlers.ts'
 
 const LANES = 50
 const MESSAGES = 4_000

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { fill, type Payload } from '../../../bench/support/messages.js'
-import type { Load } from '../../../bench/support/release/loads.js'
+import { fill, type Payload } from '../../../bench/support/messages.ts'
+import type { Load } from '../../../bench/support/release/loads.ts'
 
 const KEYS = 1_000
 

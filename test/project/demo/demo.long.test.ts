@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { manifest, ROOT } from '../../support/package/run.js'
+import { manifest, ROOT } from '../../support/package/run.ts'
 
 /** Each takes some milliseconds, so that a signal comes long before the last one. */
 function folderOf(count: number): string {

@@ -1,6 +1,6 @@
 import { drawReport, type FlowReport } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { REPORT_EVERY_MS, type Screen, showProgress } from '../../../demo/progress.js'
+import { REPORT_EVERY_MS, type Screen, showProgress } from '../../../demo/progress.ts'
 
 function reportOf(perSecond: number, ms = REPORT_EVERY_MS): FlowReport {
   const shares = { working: 1, waiting: 0, heldUp: 0, limited: 0 }

@@ -3,10 +3,10 @@ import { once } from 'node:events'
 import { copyFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { launchChromium } from '../../support/chromium.js'
-import { HANG_MS } from '../../support/real-time.js'
-import { reservePort } from '../../support/servers/free-ports.js'
+import { bundled } from '../../support/bundled.ts'
+import { launchChromium } from '../../support/chromium.ts'
+import { HANG_MS } from '../../support/real-time.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
 
 const program = await bundled(new URL('../../../examples/agent/server.ts', import.meta.url))
 const cwd = dirname(program)

@@ -1,13 +1,13 @@
 /** Plays a short day of `examples/bad-day`, with real workers. Only the bench judges its times and payments. */
 import { type Outcome, Queue } from 'millrace'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { openBackend } from '../../../examples/bad-day/backend.js'
-import { playDay } from '../../../examples/bad-day/day.js'
-import { openFiles, type TenantFile } from '../../../examples/bad-day/pipeline.js'
-import { bundled } from '../../support/bundled.js'
-import { STEADY } from '../../support/child.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { openBackend } from '../../../examples/bad-day/backend.ts'
+import { playDay } from '../../../examples/bad-day/day.ts'
+import { openFiles, type TenantFile } from '../../../examples/bad-day/pipeline.ts'
+import { bundled } from '../../support/bundled.ts'
+import { STEADY } from '../../support/child.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 const worker = await bundled(new URL('../../../examples/bad-day/worker.ts', import.meta.url))

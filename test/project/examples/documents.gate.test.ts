@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { allBundled } from '../../support/bundled.js'
-import { STEADY } from '../../support/child.js'
-import { writePrograms } from '../../support/examples/document-code.js'
-import { blocksIn, PAGES } from '../../support/examples/recipes/excerpt.js'
-import { CTRL_C, transcriptOf, vitestLineOf, writeLesson } from './guide.js'
+import { allBundled } from '../../support/bundled.ts'
+import { STEADY } from '../../support/child.ts'
+import { writePrograms } from '../../support/examples/document-code.ts'
+import { blocksIn, PAGES } from '../../support/examples/recipes/excerpt.ts'
+import { CTRL_C, transcriptOf, vitestLineOf, writeLesson } from './guide.ts'
 
 const pagesIn = (folder: string) =>
   readdirSync(new URL(`../../../${folder}`, import.meta.url))

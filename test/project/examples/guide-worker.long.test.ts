@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { compilerSettings } from '../../support/examples/document-code.js'
+import { bundled } from '../../support/bundled.ts'
+import { compilerSettings } from '../../support/examples/document-code.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'millrace-guide-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -10,8 +10,8 @@ import { basename, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
-import { STEADY } from '../../support/child.js'
-import { blocksOf } from '../../support/examples/document-code.js'
+import { STEADY } from '../../support/child.ts'
+import { blocksOf } from '../../support/examples/document-code.ts'
 
 interface Command {
   readonly file: URL

@@ -7,9 +7,9 @@ import { promisify } from 'node:util'
 import Database from 'better-sqlite3'
 import { parse } from 'csv-parse/sync'
 import { expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { STEADY } from '../../support/child.js'
-import { endLeases } from '../../support/end-leases.js'
+import { bundled } from '../../support/bundled.ts'
+import { STEADY } from '../../support/child.ts'
+import { endLeases } from '../../support/end-leases.ts'
 
 const EXAMPLES = new URL('../../../examples/', import.meta.url)
 const main = await bundled(new URL('import/main.ts', EXAMPLES))

@@ -4,8 +4,8 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { asyncScheduler } from 'rxjs'
 import { expect } from 'vitest'
-import { programOf } from '../../support/examples/recipes/excerpt.js'
-import { upTo, wait } from '../../support/pipelines.js'
+import { programOf } from '../../support/examples/recipes/excerpt.ts'
+import { upTo, wait } from '../../support/pipelines.ts'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 60 * MINUTE_MS

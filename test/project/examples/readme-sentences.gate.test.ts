@@ -4,7 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { asyncScheduler, takeUntil, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, wait } from '../../support/pipelines.js'
+import { quiet, stopAt, wait } from '../../support/pipelines.ts'
 
 const DAY_MS = 86_400_000
 const tooHot = () => Promise.reject(new Error('too hot'))

@@ -1,7 +1,7 @@
 /** The promises for production. `readme.long.test.ts` has those that take minutes or days of virtual time. */
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { ended, IMPORT, PROGRAMS, play, SENDER } from './production.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { ended, IMPORT, PROGRAMS, play, SENDER } from './production.ts'
 
 const never = () => new Promise<number>(() => {})
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../support/pipelines.js'
-import { ended, HOUR_MS, MINUTE_MS, PROGRAMS, play } from './production.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { ended, HOUR_MS, MINUTE_MS, PROGRAMS, play } from './production.ts'
 
 describe.each(PROGRAMS)('the %s', (_, program) => {
   it('outlasts an outage that is longer than its attempts', () =>

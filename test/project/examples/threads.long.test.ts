@@ -3,9 +3,9 @@ import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { STEADY } from '../../support/child.js'
-import { expectation } from '../../support/examples/expectation.js'
+import { bundled } from '../../support/bundled.ts'
+import { STEADY } from '../../support/child.ts'
+import { expectation } from '../../support/examples/expectation.ts'
 
 const FIRST_TIME_LIMIT = `--import=${new URL('children/first-time-limit.js', import.meta.url)}`
 const source = new URL('../../../examples/threads/main.ts', import.meta.url)

@@ -5,12 +5,12 @@ import { text } from 'node:stream/consumers'
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, type TestContext } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { STEADY } from '../../support/child.js'
-import { ProcessGroup } from '../../support/process-group.real-time.js'
-import { pause } from '../../support/real-time.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { gate, until } from '../../support/wait.js'
+import { bundled } from '../../support/bundled.ts'
+import { STEADY } from '../../support/child.ts'
+import { ProcessGroup } from '../../support/process-group.real-time.ts'
+import { pause } from '../../support/real-time.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { gate, until } from '../../support/wait.ts'
 
 const program = await bundled(new URL('../../../examples/webhooks/main.ts', import.meta.url))
 const REPORT_MS = 100

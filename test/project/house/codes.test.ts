@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../../support/test-files.js'
-import { codeIn } from './files.js'
+import { ROOT } from '../../support/test-files.ts'
+import { codeIn } from './files.ts'
 
 const read = (files: string[]) => files.map((file) => readFileSync(join(ROOT, file), 'utf8')).join('\n')
 const namesIn = (text: string, pattern: RegExp) => [...new Set(text.match(pattern))]

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { FALLBACKS } from '../../../src/contract/driver/whole-driver.js'
-import { ROOT } from '../../support/test-files.js'
-import { codeIn } from './files.js'
+import { FALLBACKS } from '../../../src/contract/driver/whole-driver.ts'
+import { ROOT } from '../../support/test-files.ts'
+import { codeIn } from './files.ts'
 
 const VERB = `(?:${Object.keys(FALLBACKS).join('|')})`
 /** An optional verb of a driver that is called with `?.`, tested, destructured or cast. */

@@ -1,7 +1,7 @@
 /** Lists the folders and the code of the repository. Paths begin at its root. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { ROOT } from '../../support/test-files.js'
+import { ROOT } from '../../support/test-files.ts'
 
 function entriesOf(folder: string) {
   return readdirSync(join(ROOT, folder), { withFileTypes: true }).filter(({ name }) => name !== 'node_modules')

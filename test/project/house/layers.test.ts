@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { isAbove, LAYERS, ORDERS, refusalOf, specifiersIn, targetOf } from './layers.js'
+import { isAbove, LAYERS, ORDERS, refusalOf, specifiersIn, targetOf } from './layers.ts'
 
 const SRC = fileURLToPath(new URL('../../../src', import.meta.url))
 const IMPORTS = ['.', '../conformance']
@@ -72,28 +72,28 @@ it('at most 25 imports point upwards, and none from the three lowest folders', (
 })
 
 it.each([
-  ['contract/driver/driver.ts', "import { Queue } from '../../queue.js'"],
-  ['engine/store/hints.ts', "import { HeldClaim } from '../claim/held-claim.js'"],
-  ['engine/delivery/failure/decide.ts', "import { x } from '../../recovery/recovery.js'"],
-  ['workflow/stored/record.ts', "import type { x } from '../runs/handler.js'"],
-  ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.js'"],
-  ['operators/batch.ts', "import { x } from '../steering/retry-step.js'"],
-  ['sources/lifecycle/gate.ts', "import { x } from '../backend/base-backend.js'"],
-  ['sources/redis/backend.ts', "import {\n  x,\n} from '../sqlite/database.js'"],
+  ['contract/driver/driver.ts', "import { Queue } from '../../queue.ts'"],
+  ['engine/store/hints.ts', "import { HeldClaim } from '../claim/held-claim.ts'"],
+  ['engine/delivery/failure/decide.ts', "import { x } from '../../recovery/recovery.ts'"],
+  ['workflow/stored/record.ts', "import type { x } from '../runs/handler.ts'"],
+  ['engine/border/flow.ts', "import { x } from '../../diagnosis/words.ts'"],
+  ['operators/batch.ts', "import { x } from '../steering/retry-step.ts'"],
+  ['sources/lifecycle/gate.ts', "import { x } from '../backend/base-backend.ts'"],
+  ['sources/redis/backend.ts', "import {\n  x,\n} from '../sqlite/database.ts'"],
   ['sources/memory/index.ts', "import Redis from 'ioredis'"],
-  ['copy/copy.ts', "export { x } from '../sources/redis/index.js'"],
-  ['workflow/stored/record.ts', "import { x } from '../runs/handler.js'"],
-  ['workflow/schedules/schedules.ts', "import { x } from '../stored/record.js'"],
-  ['workflow/runs/handler.ts', "import { x } from '../../broker/index.js'"],
-  ['diagnosis/words.ts', "const { x } = await import('../cli/main.js')"],
-  ['steering/retry-step.ts', "import '../testing/index.js'"],
-  ['testing/index.ts', "export { conformance } from '../../conformance/index.js'"],
+  ['copy/copy.ts', "export { x } from '../sources/redis/index.ts'"],
+  ['workflow/stored/record.ts', "import { x } from '../runs/handler.ts'"],
+  ['workflow/schedules/schedules.ts', "import { x } from '../stored/record.ts'"],
+  ['workflow/runs/handler.ts', "import { x } from '../../broker/index.ts'"],
+  ['diagnosis/words.ts', "const { x } = await import('../cli/main.ts')"],
+  ['steering/retry-step.ts', "import '../testing/index.ts'"],
+  ['testing/index.ts', "export { conformance } from '../../conformance/index.ts'"],
   ['../conformance/kit.ts', "import { it } from 'vitest'"],
-  ['page/shell/app.tsx', "import { Queue } from '../../queue.js'"],
+  ['page/shell/app.tsx', "import { Queue } from '../../queue.ts'"],
   ['broker/sqs/sqs.ts', "import type { SQSClient } from '@aws-sdk/client-sqs'"],
   ['otel/index.ts', "const sdk = require('@opentelemetry/sdk-node')"],
-  ['index.ts', "export * from './workflow/index.js'"],
-  ['new-folder/a.ts', "import { x } from '../contract/errors/errors.js'"],
+  ['index.ts', "export * from './workflow/index.ts'"],
+  ['new-folder/a.ts', "import { x } from '../contract/errors/errors.ts'"],
 ])('refuses a planted import in %s: %j', (file, code) => {
   expect(specifiersIn(code).map((each) => refusalOf(file, ...each))).toEqual([expect.any(String)])
 })

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
 import { expect, it } from 'vitest'
-import { brokenLinksOf, documentsIn, linksOf } from '../../support/house/documents.js'
-import { manifest, ROOT } from '../../support/package/run.js'
+import { brokenLinksOf, documentsIn, linksOf } from '../../support/house/documents.ts'
+import { manifest, ROOT } from '../../support/package/run.ts'
 
 const documents = documentsIn(ROOT)
 /** npm always adds the last three. */

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { unpackServers } from '../../../scripts/debian.js'
 import { ETCD, isThere, POSTGRES, REDIS } from '../../../scripts/programs.js'
-import { ROOT, run } from '../../support/package/run.js'
+import { ROOT, run } from '../../support/package/run.ts'
 
 function freshClone(): string {
   const clone = mkdtempSync(join(tmpdir(), 'millrace-clone-'))

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../../support/test-files.js'
-import { codeIn, foldersIn } from './files.js'
+import { ROOT } from '../../support/test-files.ts'
+import { codeIn, foldersIn } from './files.ts'
 
 const BESIDE_THE_MIRROR = ['features', 'marbles', 'project', 'search', 'support']
 

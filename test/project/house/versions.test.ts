@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { documentsIn } from '../../support/house/documents.js'
-import { manifest, ROOT } from '../../support/package/run.js'
+import { documentsIn } from '../../support/house/documents.ts'
+import { manifest, ROOT } from '../../support/package/run.ts'
 
 const TABLE_ROW = /^\| \[(\d+\.\d+\.\d+)\].*$/gm
 /** A short or a whole hash. It needs a digit and a letter, so that no number and no word counts. */

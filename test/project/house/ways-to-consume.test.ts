@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../../../site/page.js'
-import { inTiers, TIERS } from '../../../site/reference/tiers.js'
+import { ROOT } from '../../../site/page.ts'
+import { inTiers, TIERS } from '../../../site/reference/tiers.ts'
 
 const read = (file: string) => readFileSync(join(ROOT, 'src', file), 'utf8')
 

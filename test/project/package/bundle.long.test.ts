@@ -1,11 +1,11 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
-import { ESBUILD, run } from '../../support/package/run.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { BARE_ENTRIES, Project } from './project.js'
+import { ESBUILD, run } from '../../support/package/run.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { BARE_ENTRIES, Project } from './project.ts'
 
 const [redis, etcd, postgres] = await Promise.all([startRedis(), startEtcd(), startPostgres({ tls: true })])
 afterAll(() => Promise.all([redis.stop(), etcd.stop(), postgres.stop()]))

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { Project } from './project.js'
+import { Project } from './project.ts'
 
 const PROGRAM = `
   import { type Backend, Queue } from 'millrace'

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url'
 import { it } from 'vitest'
-import { ROOT } from '../../support/package/run.js'
-import { Project } from './project.js'
+import { ROOT } from '../../support/package/run.ts'
+import { Project } from './project.ts'
 
 /** `false` is the program that always fails. */
 const NO_COMPILER = { CC: 'false', CXX: 'false', MAKE: 'false', NODE_GYP_FORCE_PYTHON: 'false' }

@@ -29,8 +29,8 @@ import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { packed } from '../../support/package/pack.js'
-import { CLIENTS, INSTALL, run, TRACE_SDK } from '../../support/package/run.js'
+import { packed } from '../../support/package/pack.ts'
+import { CLIENTS, INSTALL, run, TRACE_SDK } from '../../support/package/run.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -2,13 +2,13 @@
 import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest'
-import { expectation } from '../../support/examples/expectation.js'
-import { ESBUILD, manifest, ROOT, TRACE_SDK } from '../../support/package/run.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { startSentinel } from '../../support/servers/redis-sentinel.js'
-import { Project } from './project.js'
+import { expectation } from '../../support/examples/expectation.ts'
+import { ESBUILD, manifest, ROOT, TRACE_SDK } from '../../support/package/run.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { startCluster } from '../../support/servers/redis-cluster.ts'
+import { startSentinel } from '../../support/servers/redis-sentinel.ts'
+import { Project } from './project.ts'
 
 const LOWEST = Object.entries(manifest.peerDependencies).map(([name, range]) => `${name}@${/[\d.]+/.exec(range)}`)
 const NODE_FOLDER = dirname(dirname(process.execPath))

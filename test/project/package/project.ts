@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, inject } from 'vitest'
-import { INSTALL, manifest, ROOT, type RunOptions, run } from '../../support/package/run.js'
+import { INSTALL, manifest, ROOT, type RunOptions, run } from '../../support/package/run.ts'
 
 export const ENTRIES = Object.keys(manifest.exports)
   .filter((path) => !/\.json$|\*/.test(path))

@@ -2,9 +2,9 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
-import { blocksOf } from '../../support/examples/document-code.js'
-import { ROOT, run } from '../../support/package/run.js'
-import { Project } from './project.js'
+import { blocksOf } from '../../support/examples/document-code.ts'
+import { ROOT, run } from '../../support/package/run.ts'
+import { Project } from './project.ts'
 
 const CLONE = 'git+file:///path/to/millrace'
 const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { build as vite } from 'vite'
 import { beforeAll, expect, inject, it } from 'vitest'
-import { ESBUILD, manifest, ROOT, run } from '../../support/package/run.js'
-import { Project } from './project.js'
+import { ESBUILD, manifest, ROOT, run } from '../../support/package/run.ts'
+import { Project } from './project.ts'
 
 export const PROGRAM = new URL('with-rxjs.mjs', import.meta.url)
 /** The versions of the peer range, the newest last. */

@@ -2,8 +2,8 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
-import { Project } from './project.js'
-import { PROGRAM, testSetUps, VERSIONS } from './rxjs-set-ups.js'
+import { Project } from './project.ts'
+import { PROGRAM, testSetUps, VERSIONS } from './rxjs-set-ups.ts'
 
 describe.each(VERSIONS.slice(-1))('with RxJS %s', testSetUps)
 

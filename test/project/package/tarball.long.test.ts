@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
-import { brokenLinksOf, documentsIn } from '../../support/house/documents.js'
-import { ROOT, run } from '../../support/package/run.js'
-import { BARE_ENTRIES, Project } from './project.js'
+import { brokenLinksOf, documentsIn } from '../../support/house/documents.ts'
+import { ROOT, run } from '../../support/package/run.ts'
+import { BARE_ENTRIES, Project } from './project.ts'
 
 const tarball = inject('tarball')
 const bare = Project.sharing('bare')

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, inject, it } from 'vitest'
-import { ROOT, run } from '../../support/package/run.js'
-import { BARE_ENTRIES, ENTRIES, Project } from './project.js'
+import { ROOT, run } from '../../support/package/run.ts'
+import { BARE_ENTRIES, ENTRIES, Project } from './project.ts'
 
 /** `await using` needs the types of disposables, which the settings do not name. The wrong payload shows that types arrive. */
 const PROGRAM = `

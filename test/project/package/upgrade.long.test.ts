@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { expect, it } from 'vitest'
-import { fileOf } from '../../support/releases/stores/dumps.js'
-import { BARE_ENTRIES, Project } from './project.js'
+import { fileOf } from '../../support/releases/stores/dumps.ts'
+import { BARE_ENTRIES, Project } from './project.ts'
 
 const project = Project.sharing('bare')
 

@@ -1,10 +1,10 @@
 /** A fixed sample of the round trips of dead letters, on each server. `play-trip.ts` has the property. */
 import * as fc from 'fast-check'
 import { it } from 'vitest'
-import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.js'
-import { startStores } from '../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { playTrip } from './play-trip.js'
+import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.ts'
+import { startStores } from '../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { playTrip } from './play-trip.ts'
 
 ignoreStalls()
 

@@ -2,9 +2,9 @@
 import { consume, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { quiet } from '../../support/pipelines.js'
-import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.js'
-import { queueOn } from '../../support/queues.js'
+import { quiet } from '../../support/pipelines.ts'
+import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.ts'
+import { queueOn } from '../../support/queues.ts'
 
 const { gzip, v8 } = CODECS
 const ORDER = { amount: 25, country: ' France ' }

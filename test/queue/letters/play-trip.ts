@@ -6,8 +6,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { consume, Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { expect, vi } from 'vitest'
-import { millrace } from '../../support/cli/in-process.js'
-import { CODECS, SCHEMAS } from '../../support/queue/letters/trips.js'
+import { millrace } from '../../support/cli/in-process.ts'
+import { CODECS, SCHEMAS } from '../../support/queue/letters/trips.ts'
 
 const REASON = 'Error: unknown country'
 const repaired = (order) => ({ ...order, country: 'France' })

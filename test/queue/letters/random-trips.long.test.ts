@@ -2,10 +2,10 @@
 import * as fc from 'fast-check'
 import { memoryBackend } from 'millrace/memory'
 import { it } from 'vitest'
-import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.js'
-import { scaled } from '../../support/scale.js'
-import { backendOn, freshPath } from '../../support/sources/sqlite/rig.js'
-import { playTrip } from './play-trip.js'
+import { TRIPS_OF_OWN_JSON, trips } from '../../support/queue/letters/trips.ts'
+import { scaled } from '../../support/scale.ts'
+import { backendOn, freshPath } from '../../support/sources/sqlite/rig.ts'
+import { playTrip } from './play-trip.ts'
 
 it('a dead letter returns as it has left, or its sender is told', { timeout: scaled(120_000) }, async () => {
   const [memory, otherMemory] = [{ backend: memoryBackend() }, { backend: memoryBackend() }]

@@ -2,11 +2,11 @@
 import { bytes, consume, DecodeError, InvalidOptionError, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
-import { operatorOf } from '../../support/http/routes/operator.js'
-import { quiet } from '../../support/pipelines.js'
-import { failAll } from '../../support/queue/letters/routing.js'
-import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.js'
-import { expectStats, queueOn } from '../../support/queues.js'
+import { operatorOf } from '../../support/http/routes/operator.ts'
+import { quiet } from '../../support/pipelines.ts'
+import { failAll } from '../../support/queue/letters/routing.ts'
+import { CODECS, SCHEMAS, schemaOf } from '../../support/queue/letters/trips.ts'
+import { expectStats, queueOn } from '../../support/queues.ts'
 
 const ORDER = { amount: 25, country: 'Frnace' }
 const inFrance = (order) => ({ ...order, country: 'France' })

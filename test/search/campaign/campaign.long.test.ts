@@ -1,9 +1,9 @@
 /** One short round on each backend, with each fault once. Together they are about a minute of faults. */
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { HANG_MS } from '../../support/real-time.js'
-import { scaled } from '../../support/scale.js'
-import { PROGRAM, playRound } from './round.js'
+import { bundled } from '../../support/bundled.ts'
+import { HANG_MS } from '../../support/real-time.ts'
+import { scaled } from '../../support/scale.ts'
+import { PROGRAM, playRound } from './round.ts'
 
 const program = await bundled(PROGRAM)
 

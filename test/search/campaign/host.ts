@@ -2,11 +2,11 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import type { Random } from '../../support/random.js'
-import { pause } from '../../support/real-time.js'
-import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.js'
-import { until } from '../../support/wait.js'
-import type { Note } from '../workload/history.js'
+import type { Random } from '../../support/random.ts'
+import { pause } from '../../support/real-time.ts'
+import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { until } from '../../support/wait.ts'
+import type { Note } from '../workload/history.ts'
 
 /** The parts of a round that all its hosts share. */
 export interface Stage {

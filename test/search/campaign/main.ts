@@ -3,14 +3,14 @@ import { execFileSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { Argument, Command } from 'commander'
-import { bundle } from '../../support/bundle.js'
-import { wholeNumber } from '../workload/flags.js'
-import { DEPLOYMENTS } from './deployments.js'
-import { FULL_IMPORT, IMPORT_STORES, IMPORT_WORKER, playImport } from './import/round.js'
-import { OUTAGE_WORKER, playOutage } from './outage/round.js'
-import type { Round } from './record.js'
-import { PROGRAM, playRound } from './round.js'
-import { playTenants, TENANTS_STORES, TENANTS_WORKER } from './tenants/round.js'
+import { bundle } from '../../support/bundle.ts'
+import { wholeNumber } from '../workload/flags.ts'
+import { DEPLOYMENTS } from './deployments.ts'
+import { FULL_IMPORT, IMPORT_STORES, IMPORT_WORKER, playImport } from './import/round.ts'
+import { OUTAGE_WORKER, playOutage } from './outage/round.ts'
+import type { Round } from './record.ts'
+import { PROGRAM, playRound } from './round.ts'
+import { playTenants, TENANTS_STORES, TENANTS_WORKER } from './tenants/round.ts'
 
 /** With each fault three times, a round spends most of its time under faults, and little on its start and its end. */
 const TIMES = 3
@@ -73,7 +73,7 @@ async function prepareStore(): Promise<(seed: number) => Promise<Round>> {
 async function prepareBroker(): Promise<(seed: number) => Promise<Round>> {
   const setup = fileURLToPath(new URL('../../../scripts/setup.mjs', import.meta.url))
   execFileSync(process.execPath, [setup, '--brokers'], { stdio: 'inherit' })
-  const { playBrokerRound } = await import('./brokers/round.js')
+  const { playBrokerRound } = await import('./brokers/round.ts')
   return (seed) => playBrokerRound(backend, seed)
 }
 

@@ -1,12 +1,12 @@
 /** PostgreSQL as it is hosted: each process shares its pool with an application, and reaches the server through PgBouncer. */
 import assert from 'node:assert/strict'
 import pg from 'pg'
-import type { Target } from '../../support/campaign-target.js'
-import type { Random } from '../../support/random.js'
-import { pause } from '../../support/real-time.js'
-import { LOGIN, startHostedPooler } from '../../support/servers/postgres/hosted-pooler.js'
-import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.js'
-import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.js'
+import type { Target } from '../../support/campaign-target.ts'
+import type { Random } from '../../support/random.ts'
+import { pause } from '../../support/real-time.ts'
+import { LOGIN, startHostedPooler } from '../../support/servers/postgres/hosted-pooler.ts'
+import { startPgBouncer } from '../../support/servers/postgres/pgbouncer.ts'
+import { postgresUrl, startPostgres } from '../../support/servers/postgres/server.ts'
 
 export async function pooler() {
   const server = await startPostgres()

@@ -1,7 +1,7 @@
 /** The notes that the processes of a round leave in its folder, and the result of the round. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Violation } from '../workload/checker/check.js'
+import type { Violation } from '../workload/checker/check.ts'
 
 export interface Round {
   /** How much work was done, such as the number of messages. */

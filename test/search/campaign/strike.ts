@@ -1,8 +1,8 @@
 /** Plays each fault of a round once. Those of the hosts run beside those of the servers, so that the two overlap by chance. */
 
-import type { Random } from '../../support/random.js'
-import { pause } from '../../support/real-time.js'
-import type { Fault, Host, Stage } from './host.js'
+import type { Random } from '../../support/random.ts'
+import { pause } from '../../support/real-time.ts'
+import type { Fault, Host, Stage } from './host.ts'
 
 /** Each fault fulfils when the servers are whole again. */
 export interface ServerFaults {

@@ -13,11 +13,11 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
-import { scaled } from '../../support/scale.js'
-import { faultsIn, pairsOf } from './check.js'
-import { NESTED, OF_RXJS } from './operators.js'
-import { enders, type Plan, planOf, upstreamNames } from './plan.js'
+import { upTo } from '../../support/pipelines.ts'
+import { scaled } from '../../support/scale.ts'
+import { faultsIn, pairsOf } from './check.ts'
+import { NESTED, OF_RXJS } from './operators.ts'
+import { enders, type Plan, planOf, upstreamNames } from './plan.ts'
 
 const SCALED = { timeout: scaled(60_000) }
 

@@ -1,7 +1,7 @@
 /** Plays chains, and lists the rules that they break. */
-import { describePlan, type Plan, planOfPair } from './plan.js'
-import { play } from './play.js'
-import { faultsOf } from './rules.js'
+import { describePlan, type Plan, planOfPair } from './plan.ts'
+import { play } from './play.ts'
+import { faultsOf } from './rules.ts'
 
 export async function faultsIn(plans: readonly Plan[]): Promise<string[]> {
   const faults: string[] = []

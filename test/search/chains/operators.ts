@@ -1,7 +1,7 @@
 /** The operators from which a chain is drawn. Each comes with its twin for plain RxJS, where a delivery is just `{ payload }`. */
 import * as millrace from 'millrace'
 import * as rx from 'rxjs'
-import { wait } from '../../support/pipelines.js'
+import { wait } from '../../support/pipelines.ts'
 
 export type Step = rx.OperatorFunction<unknown, unknown>
 

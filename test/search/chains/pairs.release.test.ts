@@ -1,7 +1,7 @@
 /** Plays all pairs of operators. The gate has only the pairs that begin with `take` or a relative. */
 import { expect, it } from 'vitest'
-import { faultsIn, pairsOf } from './check.js'
-import { downstreamNames, upstreamNames } from './plan.js'
+import { faultsIn, pairsOf } from './check.ts'
+import { downstreamNames, upstreamNames } from './plan.ts'
 
 it.each([
   ['upstream of the handler', upstreamNames, upstreamNames, 2],

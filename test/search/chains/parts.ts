@@ -1,8 +1,8 @@
 /** The sources, handlers, sinks and cancels from which a chain is drawn. `operators.ts` has what stands between them. */
 import * as m from 'millrace'
 import * as rx from 'rxjs'
-import { quiet } from '../../support/pipelines.js'
-import { parity, type Step } from './operators.js'
+import { quiet } from '../../support/pipelines.ts'
+import { parity, type Step } from './operators.ts'
 
 type Input = rx.Observable<unknown>
 

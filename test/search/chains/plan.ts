@@ -1,7 +1,7 @@
 /** A chain as data, and how a seed draws one. */
-import { Random } from '../../support/random.js'
-import { DOWNSTREAM, UPSTREAM } from './operators.js'
-import { CANCELS, type CancelName, HANDLERS, LOOPS, SINKS, type SinkName, SOURCES } from './parts.js'
+import { Random } from '../../support/random.ts'
+import { DOWNSTREAM, UPSTREAM } from './operators.ts'
+import { CANCELS, type CancelName, HANDLERS, LOOPS, SINKS, type SinkName, SOURCES } from './parts.ts'
 
 /** The name of an operator, and its number. */
 export type Drawn = readonly [string, number]

@@ -2,10 +2,10 @@
 import * as m from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { upTo, wait } from '../../support/pipelines.js'
-import { DOWNSTREAM, type Step, UPSTREAM } from './operators.js'
-import { type CancelName, HANDLERS, LOOPS, SINKS, SOURCES, type Work } from './parts.js'
-import type { Plan } from './plan.js'
+import { upTo, wait } from '../../support/pipelines.ts'
+import { DOWNSTREAM, type Step, UPSTREAM } from './operators.ts'
+import { type CancelName, HANDLERS, LOOPS, SINKS, SOURCES, type Work } from './parts.ts'
+import type { Plan } from './plan.ts'
 
 export const BOUNDS = { drainMs: 3_000, graceMs: 2_000 }
 /** Every chain ends long before this instant. */

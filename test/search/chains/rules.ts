@@ -1,10 +1,10 @@
 /** The rules that each chain must keep. `docs/guarantees.md` states them, and `docs/manual/rxjs.md` those of RxJS operators. */
 import { isDeepStrictEqual } from 'node:util'
-import { upTo } from '../../support/pipelines.js'
-import { DOWNSTREAM, UPSTREAM } from './operators.js'
-import { HANDLERS, SOURCES } from './parts.js'
-import type { Plan } from './plan.js'
-import { BOUNDS, type Outcome } from './play.js'
+import { upTo } from '../../support/pipelines.ts'
+import { DOWNSTREAM, UPSTREAM } from './operators.ts'
+import { HANDLERS, SOURCES } from './parts.ts'
+import type { Plan } from './plan.ts'
+import { BOUNDS, type Outcome } from './play.ts'
 
 const DROPPED = /up to (\d+) acked messages?/
 const ACKED_WORK_CUT = /is acked, but .* aborted/

@@ -9,13 +9,13 @@
 import { readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { Command } from 'commander'
-import { Random } from '../../support/random.js'
-import { setup as useTemporaryFolder } from '../../support/temporary-folder.js'
-import { wholeNumber } from '../workload/flags.js'
-import { instrument, type Mutant } from './mutants.js'
-import { filesIn, nearestFirst, survey } from './survey.js'
-import { judge, type Verdict } from './trial.js'
-import { Worker } from './worker.js'
+import { Random } from '../../support/random.ts'
+import { setup as useTemporaryFolder } from '../../support/temporary-folder.ts'
+import { wholeNumber } from '../workload/flags.ts'
+import { instrument, type Mutant } from './mutants.ts'
+import { filesIn, nearestFirst, survey } from './survey.ts'
+import { judge, type Verdict } from './trial.ts'
+import { Worker } from './worker.ts'
 
 const ROOMS = ['delivery/failure', 'recovery', 'step', 'lanes', 'stages', 'splits', 'adaptive']
 const FOLDERS = ['operators', 'sinks', ...ROOMS.map((room) => `engine/${room}`)]

@@ -6,8 +6,8 @@ import { connect } from 'node:net'
 import { createInterface } from 'node:readline'
 import { type RunnerTask, type RunnerTestFile, TestRunner, vi } from 'vitest'
 import { startTests } from 'vitest/internal/browser'
-import { gate, tick } from '../../support/wait.js'
-import { Switches } from './switches.js'
+import { gate, tick } from '../../support/wait.ts'
+import { Switches } from './switches.ts'
 
 export interface Request {
   readonly file: string

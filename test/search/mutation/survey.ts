@@ -1,10 +1,10 @@
 /** Runs each test once without a mutant, to learn its cost and the mutants that it reaches. */
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { needsServer } from '../../support/missing-servers.js'
-import type { Mutant } from './mutants.js'
-import type { Passed } from './runner.js'
-import type { Worker } from './worker.js'
+import { needsServer } from '../../support/missing-servers.ts'
+import type { Mutant } from './mutants.ts'
+import type { Passed } from './runner.ts'
+import type { Worker } from './worker.ts'
 
 /** The tests of the gate that are about pipelines. The others would only make each survivor slower. */
 const TESTS =

@@ -4,9 +4,9 @@
  * One failure proves nothing: an earlier mutant may have damaged the process, or the machine may be slow. So the test must then pass
  * without the mutant, and fail with it once more.
  */
-import type { Passed } from './runner.js'
-import type { Test } from './survey.js'
-import type { Worker } from './worker.js'
+import type { Passed } from './runner.ts'
+import type { Test } from './survey.ts'
+import type { Worker } from './worker.ts'
 
 export interface Verdict {
   readonly outcome: 'caught' | 'hung' | 'survived' | 'unreached' | 'undecided'

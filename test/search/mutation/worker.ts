@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { createVitest, type Vitest } from 'vitest/node'
-import configOf from '../../../vitest.config.js'
-import { compiledSources } from '../../support/compiled-sources.js'
-import { HANG_MS } from '../../support/real-time.js'
-import { requiredSources } from '../../support/required-sources.js'
-import type { Reply, Request } from './runner.js'
+import configOf from '../../../vitest.config.ts'
+import { compiledSources } from '../../support/compiled-sources.ts'
+import { HANG_MS } from '../../support/real-time.ts'
+import { requiredSources } from '../../support/required-sources.ts'
+import type { Reply, Request } from './runner.ts'
 
 const RUNNER = resolve('test/search/mutation/runner.ts')
 

@@ -3,13 +3,13 @@
  *
  * List a kind only if a cure would cost more than users gain. A lost or changed message is never such a kind.
  */
-import { batchOf } from '../workload/pipelines/pipeline.js'
-import type { AdviceScenario } from './advice/scenario.js'
-import type { HostScenario } from './hosts/scenario.js'
-import type { IsolationScenario } from './isolation/recipe.js'
-import type { OutageScenario } from './outages/scenario.js'
-import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.js'
-import type { Played } from './play.js'
+import { batchOf } from '../workload/pipelines/pipeline.ts'
+import type { AdviceScenario } from './advice/scenario.ts'
+import type { HostScenario } from './hosts/scenario.ts'
+import type { IsolationScenario } from './isolation/recipe.ts'
+import type { OutageScenario } from './outages/scenario.ts'
+import { longestPauseMsOf, type PipelineScenario } from './pipelines/scenario.ts'
+import type { Played } from './play.ts'
 
 interface Kind {
   readonly name: string

@@ -1,4 +1,4 @@
-import type { Violation } from '../workload/checker/check.js'
+import type { Violation } from '../workload/checker/check.ts'
 
 /** Each rule yields the details of what breaks it. The first three are enough for a reader. */
 export function brokenRules<Facts extends unknown[]>(

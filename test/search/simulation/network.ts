@@ -8,10 +8,10 @@ import { type Backend, BackendUnavailableError } from 'millrace'
 import type { BackendOwner, Hint, QueueDriver } from 'millrace/driver'
 import { memoryBackend } from 'millrace/memory'
 import { Observable } from 'rxjs'
-import { suspects } from '../../../src/engine/source/quarantine.js'
-import type { Random } from '../../support/random.js'
-import { note } from './record.js'
-import { type Process, world } from './world.js'
+import { suspects } from '../../../src/engine/source/quarantine.ts'
+import type { Random } from '../../support/random.ts'
+import { note } from './record.ts'
+import { type Process, world } from './world.ts'
 
 // The library tells processes apart by their clock, but the simulated ones share theirs.
 const suspectOf = new WeakMap<Process, unknown>()

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { PLANTED_FAULTS } from './planted-faults.js'
-import { replay, search } from './simulator.js'
+import { PLANTED_FAULTS } from './planted-faults.ts'
+import { replay, search } from './simulator.ts'
 
 /** A search ends at the first seed that breaks the rule. Most faults need far fewer seeds than this. */
 const MAX_SEEDS = 2_500

@@ -1,9 +1,9 @@
 /** Small changes that break a promise of Millrace. A simulator that misses one of them proves little when it finds nothing. */
-import { IMPORT_FAULTS } from './imports/planted-faults.js'
-import { OUTAGE_FAULTS } from './outages/planted-faults.js'
-import { PIPELINE_FAULTS } from './pipelines/planted-faults.js'
-import type { Family } from './search.js'
-import { WORKER_FAULTS } from './workers/planted-faults.js'
+import { IMPORT_FAULTS } from './imports/planted-faults.ts'
+import { OUTAGE_FAULTS } from './outages/planted-faults.ts'
+import { PIPELINE_FAULTS } from './pipelines/planted-faults.ts'
+import type { Family } from './search.ts'
+import { WORKER_FAULTS } from './workers/planted-faults.ts'
 
 export interface PlantedFault {
   readonly file: string

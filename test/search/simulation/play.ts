@@ -2,17 +2,17 @@
 
 import { Queue } from 'millrace'
 import type { ClaimReply, ClaimRequest } from 'millrace/driver'
-import { Random } from '../../support/random.js'
-import { Actor, type Queues, sleep } from '../workload/actor.js'
-import { check, type Violation } from '../workload/checker/check.js'
-import { type Entry, lineOf, type Note, witnessed } from '../workload/history.js'
-import { runProducer } from '../workload/producer.js'
-import { runFinisher, runWorker } from '../workload/workers.js'
-import type { Delay } from './isolation/rules.js'
-import { type FaultKind, Link, type Network, simulatedStore } from './network.js'
-import type { Pace } from './pipelines/progress-rules.js'
-import type { Host, Scenario } from './scenario.js'
-import { Process, world } from './world.js'
+import { Random } from '../../support/random.ts'
+import { Actor, type Queues, sleep } from '../workload/actor.ts'
+import { check, type Violation } from '../workload/checker/check.ts'
+import { type Entry, lineOf, type Note, witnessed } from '../workload/history.ts'
+import { runProducer } from '../workload/producer.ts'
+import { runFinisher, runWorker } from '../workload/workers.ts'
+import type { Delay } from './isolation/rules.ts'
+import { type FaultKind, Link, type Network, simulatedStore } from './network.ts'
+import type { Pace } from './pipelines/progress-rules.ts'
+import type { Host, Scenario } from './scenario.ts'
+import { Process, world } from './world.ts'
 
 /** After the storm, the last fault and the last late packet need this long to pass. */
 const AFTERMATH_MS = 40_000

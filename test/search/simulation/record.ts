@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { hostname } from 'node:os'
-import { world } from './world.js'
+import { world } from './world.ts'
 
 /** The default name of a consumer differs from run to run. */
 const CONSUMER = `${hostname()}:${process.pid}`

@@ -4,8 +4,8 @@
  * Each process has a seed of its own. So the other processes keep their choices when shrinking leaves one out.
  */
 import * as fc from 'fast-check'
-import { ACTS, AGEINGS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.js'
-import type { FaultKind } from './network.js'
+import { ACTS, AGEINGS, FACES_WITH_PREFETCH, PLAN_FIELDS, type Plan, some } from '../workload/plan.ts'
+import type { FaultKind } from './network.ts'
 
 /** `start`, `life` and `at` are percentages of the storm. */
 export interface Scenario {

@@ -1,6 +1,6 @@
 /** Shrinks a scenario that is a tree of plain data. The trees of `fc.letrec` would keep their depth when they shrink. */
 import * as fc from 'fast-check'
-import { Random } from '../../support/random.js'
+import { Random } from '../../support/random.ts'
 
 export interface Shape<Scenario> {
   /** The fields that a scenario can do without. */

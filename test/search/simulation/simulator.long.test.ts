@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { scaled } from '../../support/scale.js'
-import { OUTAGE_FAULTS } from './outages/planted-faults.js'
-import { record, replay, search } from './simulator.js'
+import { scaled } from '../../support/scale.ts'
+import { OUTAGE_FAULTS } from './outages/planted-faults.ts'
+import { record, replay, search } from './simulator.ts'
 
 it('the first 300 seeds of the simulator break no rule', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(300) })

@@ -35,8 +35,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
-import type { PlantedFault } from './planted-faults.js'
-import type { Order, Replayed, Searched } from './search.js'
+import type { PlantedFault } from './planted-faults.ts'
+import type { Order, Replayed, Searched } from './search.ts'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 

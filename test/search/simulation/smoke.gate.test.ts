@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { search } from './simulator.js'
+import { search } from './simulator.ts'
 
 /** `simulator.long.test.ts` plays the seeds before this one. */
 const FROM = 301

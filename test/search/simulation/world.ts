@@ -7,7 +7,7 @@
 import crypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
-import { Random } from '../../support/random.js'
+import { Random } from '../../support/random.ts'
 
 /** The store's clock shows this when a run begins. It is small, so that a history is easy to read. */
 export const EPOCH = 1_000_000

@@ -1,9 +1,9 @@
 /** One process of a run, as the programs of the workload see it. */
 import { type Backend, MillraceError, Queue, Topic } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import type { Random } from '../../support/random.js'
-import type { Note } from './history.js'
-import type { Plan, Script } from './plan.js'
+import type { Random } from '../../support/random.ts'
+import type { Note } from './history.ts'
+import type { Plan, Script } from './plan.ts'
 
 export class Actor {
   /** Stops a running consumer, by its lease. The simulator aims stops at the instants of claims. */

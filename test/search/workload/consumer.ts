@@ -1,9 +1,9 @@
 /** One consumer, from its start to its stop. Chance picks its face, its lanes, its times and its way to stop. */
 import * as millrace from 'millrace'
 import * as rx from 'rxjs'
-import { type Actor, type Queues, sleep } from './actor.js'
-import { type Handler, handlerOf, type Job } from './handler.js'
-import { FACES_WITH_PREFETCH, type Face } from './plan.js'
+import { type Actor, type Queues, sleep } from './actor.ts'
+import { type Handler, handlerOf, type Job } from './handler.ts'
+import { FACES_WITH_PREFETCH, type Face } from './plan.ts'
 
 const { batch, circuitBreaker, consume, handle, mapPayload, merge, mergeMap, pipe, run } = millrace
 

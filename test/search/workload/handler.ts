@@ -1,7 +1,7 @@
 /** The work on one message or one batch. The plan offers the deeds, and chance picks one. */
 import { CancelledError, type Delivery, type Queue } from 'millrace'
-import { type Actor, sleep } from './actor.js'
-import type { Deed } from './plan.js'
+import { type Actor, sleep } from './actor.ts'
+import type { Deed } from './plan.ts'
 
 export type Job = Delivery<string>
 /** The deed is done to the first delivery. The others share its outcome. */

@@ -2,7 +2,7 @@
 import type { Backend, QueueStats } from 'millrace'
 import type { QueueDriver } from 'millrace/driver'
 import type { RunEvent, RunOutcome } from 'millrace/workflow'
-import type { Act, Deed, Face } from './plan.js'
+import type { Act, Deed, Face } from './plan.ts'
 
 /** A consumer is known by its process and by its `leaseMs`, which no other consumer of that process has. */
 export type Note =

@@ -1,7 +1,7 @@
 /** The calls of a producer. It makes each call without waiting for the one before, as a busy service does. */
-import { type Actor, type Queues, sleep } from './actor.js'
-import type { Verb } from './plan.js'
-import { steerRun } from './runs/steering.js'
+import { type Actor, type Queues, sleep } from './actor.ts'
+import type { Verb } from './plan.ts'
+import { steerRun } from './runs/steering.ts'
 
 /** A request or a wait for an outcome may take this much longer than its timeout. */
 const ANSWER_MS = 1_000

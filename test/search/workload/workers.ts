@@ -1,10 +1,10 @@
 /** The worker, which meets faults and stops, and the finisher, which must complete all work once the faults have ended. */
 import { consume, type Queue } from 'millrace'
-import { type Actor, type Queues, sleep } from './actor.js'
-import { noteEvents, runConsumer } from './consumer.js'
-import { handlerOf, type Job } from './handler.js'
-import { finishRuns } from './runs/finishing.js'
-import { workOnRuns } from './runs/script.js'
+import { type Actor, type Queues, sleep } from './actor.ts'
+import { noteEvents, runConsumer } from './consumer.ts'
+import { handlerOf, type Job } from './handler.ts'
+import { finishRuns } from './runs/finishing.ts'
+import { workOnRuns } from './runs/script.ts'
 
 /** Runs consumers side by side on the same queue objects, for `lifeMs` at most. Fulfils when all have ended. */
 export async function runWorker(actor: Actor, queues: Queues, consumers: number, lifeMs: number): Promise<void> {

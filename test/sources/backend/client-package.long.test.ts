@@ -2,8 +2,8 @@ import { copyFileSync, cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } fr
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
 
 const program = await bundled(new URL('children/open-all.ts', import.meta.url))
 /** A folder outside the project, where Node finds no packages. */

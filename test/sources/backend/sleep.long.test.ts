@@ -1,8 +1,8 @@
 /** The stores without a clock of their own, after the host has slept. */
 import { describe, expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
 
 const program = await bundled(new URL('children/sleeper.ts', import.meta.url))
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { SortedList } from '../../../src/sources/backend/sorted-list.js'
-import { scaled } from '../../support/scale.js'
+import { SortedList } from '../../../src/sources/backend/sorted-list.ts'
+import { scaled } from '../../support/scale.ts'
 
 interface Item {
   readonly key: number

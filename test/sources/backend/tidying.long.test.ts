@@ -1,10 +1,10 @@
 /** A queue that no process uses gets no call of its own, which would delete its old outcomes. */
 import { consume, Queue } from 'millrace'
 import { expect, it, vi } from 'vitest'
-import { enqueueMany } from '../../../conformance/steps.js'
-import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
-import { pause } from '../../support/real-time.js'
-import { KINDS, startStores } from '../../support/releases/stores/stores.js'
+import { enqueueMany } from '../../../conformance/steps.ts'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
+import { pause } from '../../support/real-time.ts'
+import { KINDS, startStores } from '../../support/releases/stores/stores.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 const OUTCOMES_MS = 5_000

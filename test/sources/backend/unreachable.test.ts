@@ -11,9 +11,9 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { filter, firstValueFrom } from 'rxjs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { asBackendError } from '../../../src/sources/redis/errors.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { asBackendError } from '../../../src/sources/redis/errors.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,3 +1,3 @@
-import { etcdConformance, OF_CONSUMERS } from './etcd.js'
+import { etcdConformance, OF_CONSUMERS } from './etcd.ts'
 
 await etcdConformance(OF_CONSUMERS)

@@ -1,3 +1,3 @@
-import { etcdConformance, OF_MESSAGES } from './etcd.js'
+import { etcdConformance, OF_MESSAGES } from './etcd.ts'
 
 await etcdConformance(OF_MESSAGES)

@@ -1,4 +1,4 @@
-import { etcdConformance } from './etcd.js'
-import { QUICK } from './runner.js'
+import { etcdConformance } from './etcd.ts'
+import { QUICK } from './runner.ts'
 
 await etcdConformance(QUICK)

@@ -2,8 +2,8 @@ import type { Backend } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 
 import { afterAll } from 'vitest'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { type Filter, QUICK, runConformance } from './runner.js'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { type Filter, QUICK, runConformance } from './runner.ts'
 
 /** On etcd the scenarios outside `npm test` take minutes, so two files share them. */
 const MESSAGE_PARTS = ['driver', 'messages', 'administration']

@@ -1,3 +1,3 @@
-import { memoryConformance, OF_SIZE } from './memory.js'
+import { memoryConformance, OF_SIZE } from './memory.ts'
 
 memoryConformance((scenario) => !OF_SIZE(scenario))

@@ -1,9 +1,9 @@
 import { postgresSchema } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll } from 'vitest'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { postgresConformance, TABLES } from './postgres.js'
-import type { Filter } from './runner.js'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { postgresConformance, TABLES } from './postgres.ts'
+import type { Filter } from './runner.ts'
 
 /** Runs scenarios one after the other. They share a pool and two schemas, because a connection compiles each function anew. */
 export async function postgresInTurn(filter: Filter): Promise<void> {

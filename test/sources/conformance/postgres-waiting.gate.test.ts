@@ -1,9 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, aroundEach } from 'vitest'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { postgresConformance, TABLES } from './postgres.js'
-import { WAITING } from './runner.js'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { postgresConformance, TABLES } from './postgres.ts'
+import { WAITING } from './runner.ts'
 
 const server = await startPostgres({ settings: { max_connections: 300, autovacuum: 'off' } })
 afterAll(() => server.stop())

@@ -1,4 +1,4 @@
-import { postgresInTurn } from './postgres-in-turn.js'
-import { THOROUGH } from './runner.js'
+import { postgresInTurn } from './postgres-in-turn.ts'
+import { THOROUGH } from './runner.ts'
 
 await postgresInTurn(THOROUGH)

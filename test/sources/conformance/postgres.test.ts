@@ -1,4 +1,4 @@
-import { postgresInTurn } from './postgres-in-turn.js'
-import { QUICK } from './runner.js'
+import { postgresInTurn } from './postgres-in-turn.ts'
+import { QUICK } from './runner.ts'
 
 await postgresInTurn(QUICK)

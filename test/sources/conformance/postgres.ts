@@ -1,8 +1,8 @@
 import type { Backend } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import type pg from 'pg'
-import type { PostgresServer } from '../../support/servers/postgres/server.js'
-import { type Filter, runConformance } from './runner.js'
+import type { PostgresServer } from '../../support/servers/postgres/server.ts'
+import { type Filter, runConformance } from './runner.ts'
 
 /** The tables that a scenario fills. */
 export const TABLES = ['queues', 'queue_states', 'messages', 'key_queues', 'key_limits', 'history', 'inbox', 'bookings']

@@ -1,8 +1,8 @@
 import { Cluster } from 'ioredis'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { redisConformance } from './redis.js'
-import type { Filter } from './runner.js'
+import { startCluster } from '../../support/servers/redis-cluster.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { redisConformance } from './redis.ts'
+import type { Filter } from './runner.ts'
 
 ignoreStalls()
 

@@ -1,9 +1,9 @@
 import { Redis } from 'ioredis'
 import { Redis as Redis5 } from 'ioredis5'
-import { startSentinel } from '../../support/servers/redis-sentinel.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { redisConformance } from './redis.js'
-import type { Filter } from './runner.js'
+import { startSentinel } from '../../support/servers/redis-sentinel.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { redisConformance } from './redis.ts'
+import type { Filter } from './runner.ts'
 
 ignoreStalls()
 

@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { redisConformance } from './redis.js'
-import { QUICK } from './runner.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { redisConformance } from './redis.ts'
+import { QUICK } from './runner.ts'
 
 const server = await startRedis()
 

@@ -3,7 +3,7 @@ import type { Backend } from 'millrace'
 import { type RedisTarget, redisBackend } from 'millrace/redis'
 
 import { afterAll } from 'vitest'
-import { type Filter, runConformance } from './runner.js'
+import { type Filter, runConformance } from './runner.ts'
 
 /** A set-up of real servers. */
 export interface Deployment {

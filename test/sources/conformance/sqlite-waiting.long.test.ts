@@ -1,4 +1,4 @@
-import { WAITING } from './runner.js'
-import { sqliteConformance } from './sqlite.js'
+import { WAITING } from './runner.ts'
+import { sqliteConformance } from './sqlite.ts'
 
 sqliteConformance(WAITING)

@@ -1,4 +1,4 @@
-import { THOROUGH } from './runner.js'
-import { sqliteConformance } from './sqlite.js'
+import { THOROUGH } from './runner.ts'
+import { sqliteConformance } from './sqlite.ts'
 
 sqliteConformance(THOROUGH)

@@ -1,4 +1,4 @@
-import { QUICK } from './runner.js'
-import { sqliteConformance } from './sqlite.js'
+import { QUICK } from './runner.ts'
+import { sqliteConformance } from './sqlite.ts'
 
 sqliteConformance(QUICK)

@@ -7,7 +7,7 @@ import type { Backend } from 'millrace'
 import { type SqliteDatabase, sqliteBackend } from 'millrace/sqlite'
 
 import { afterAll } from 'vitest'
-import { type Filter, runConformance } from './runner.js'
+import { type Filter, runConformance } from './runner.ts'
 
 type Sqlite = new (path: string, options?: object) => SqliteDatabase
 

@@ -1,11 +1,11 @@
 /** The cost of messages in calls to the server. Calls take most of the time, and can be counted exactly. */
 import { mergeMap, pipe, type Queue, run } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isUnary } from '../../support/sources/etcd/rig.js'
-import { until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import { expectStats } from '../../support/queues.ts'
+import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isUnary } from '../../support/sources/etcd/rig.ts'
+import { until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 /** Calls that a queue object makes once: for a lease, the head, the other sessions, and the number of outcomes. */
 const TO_BEGIN = 8

@@ -1,12 +1,12 @@
 /** The token, the end and the size of claims, which a process keeps in one record and on one lease. */
 import { describe, expect, it } from 'vitest'
-import type { Claim, RenewResult } from '../../../src/contract/driver/driver.js'
-import type { DriverClient } from '../../support/driver-client.js'
-import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn } from '../../support/sources/etcd/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import type { Claim, RenewResult } from '../../../src/contract/driver/driver.ts'
+import type { DriverClient } from '../../support/driver-client.ts'
+import { ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn } from '../../support/sources/etcd/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 const KIB = 1_024

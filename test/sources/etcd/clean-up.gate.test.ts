@@ -1,8 +1,8 @@
 /** A process that closes a queue deletes its record, unless etcd is out of reach at that moment. */
 import { expect, it } from 'vitest'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn } from '../../support/sources/etcd/rig.js'
-import { startHandRig } from './hand-rig.js'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn } from '../../support/sources/etcd/rig.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

@@ -1,16 +1,16 @@
 /** Many consumers of one queue, each with a client of its own, like separate processes. */
 import { mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { Effects } from '../../support/rig.js'
-import { scaled } from '../../support/scale.js'
-import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { lostIn, Rig } from '../../support/sources/etcd/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { idsOf } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { expectStats } from '../../support/queues.ts'
+import { Effects } from '../../support/rig.ts'
+import { scaled } from '../../support/scale.ts'
+import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { lostIn, Rig } from '../../support/sources/etcd/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { idsOf } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** The wall clock of a worker is set back. `corrected-clock.long.test.ts` has the delays and the shared limits. */
 import { expect, it } from 'vitest'
-import { DriverClient } from '../../support/driver-client.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { HOUR_MS, MINUTE_MS, wrongClockWorkers } from './wrong-clock-workers.js'
+import { DriverClient } from '../../support/driver-client.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { HOUR_MS, MINUTE_MS, wrongClockWorkers } from './wrong-clock-workers.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** A worker in a child process has a wall clock that is set wrong, and then corrected. The clock of the test is right. */
 import { expect, it } from 'vitest'
-import { DriverClient } from '../../support/driver-client.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { HOUR_MS, MINUTE_MS, wrongClockWorkers } from './wrong-clock-workers.js'
+import { DriverClient } from '../../support/driver-client.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { HOUR_MS, MINUTE_MS, wrongClockWorkers } from './wrong-clock-workers.ts'
 
 ignoreStalls()
 

@@ -1,14 +1,14 @@
 /** The cost of calls in short and in long queues, and the cost of waiting. */
 import type { Delivery, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { expectStats } from '../../support/queues.js'
-import { scaled } from '../../support/scale.js'
-import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { isUnary, keysIn, rangesIn } from '../../support/sources/etcd/rig.js'
-import { followed } from '../../support/traffic.js'
-import { tick, until } from '../../support/wait.js'
-import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { expectStats } from '../../support/queues.ts'
+import { scaled } from '../../support/scale.ts'
+import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { isUnary, keysIn, rangesIn } from '../../support/sources/etcd/rig.ts'
+import { followed } from '../../support/traffic.ts'
+import { tick, until } from '../../support/wait.ts'
+import { LEASE_MS, startHandRig } from './hand-rig.ts'
 
 const FEW = 10
 /** Beyond the second span of a read, which has 2,048 rows. */

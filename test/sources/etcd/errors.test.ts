@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { asBackendError, isLeaseGone, isOutOfSpace } from '../../../src/sources/etcd/client/errors.js'
+import { asBackendError, isLeaseGone, isOutOfSpace } from '../../../src/sources/etcd/client/errors.ts'
 
 describe('errors', () => {
   it.each([

@@ -1,11 +1,11 @@
 /** What a process pays for the writes of the others. */
 import { expect, it, vi } from 'vitest'
-import { WaitList } from '../../../src/sources/etcd/wait-list.js'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn } from '../../support/sources/etcd/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { gate, until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import { WaitList } from '../../../src/sources/etcd/wait-list.ts'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn } from '../../support/sources/etcd/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { gate, until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

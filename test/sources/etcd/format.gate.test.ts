@@ -1,9 +1,9 @@
 import { type Queue, StoreVersionError } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { encode, KEY_AGEING_VERSION } from '../../../src/sources/etcd/records.js'
-import { eventsOf } from '../../support/events.js'
-import { startRig } from '../../support/sources/etcd/rig.js'
-import { until } from '../../support/wait.js'
+import { encode, KEY_AGEING_VERSION } from '../../../src/sources/etcd/records.ts'
+import { eventsOf } from '../../support/events.ts'
+import { startRig } from '../../support/sources/etcd/rig.ts'
+import { until } from '../../support/wait.ts'
 
 const NAME = 'q'
 const HEAD = `millrace/${NAME}/w/head`

@@ -2,10 +2,10 @@
 import { LimitError, type Queue, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn, isWrite, rangesIn, startRig, unpolled } from '../../support/sources/etcd/rig.js'
-import { until } from '../../support/wait.js'
+import { upTo } from '../../support/pipelines.ts'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn, isWrite, rangesIn, startRig, unpolled } from '../../support/sources/etcd/rig.ts'
+import { until } from '../../support/wait.ts'
 
 const HOUR_MS = 3_600_000
 const { server, rig } = await startRig()

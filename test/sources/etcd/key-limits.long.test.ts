@@ -1,8 +1,8 @@
 /** What the conformance suite cannot see of the limits of one key on etcd: the reads, and the values that a process remembers. */
 import { expect, it } from 'vitest'
-import { all, range } from '../../../conformance/wait.js'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn, rangesIn, startRig } from '../../support/sources/etcd/rig.js'
+import { all, range } from '../../../conformance/wait.ts'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn, rangesIn, startRig } from '../../support/sources/etcd/rig.ts'
 
 const HOUR_MS = 3_600_000
 const { server, rig } = await startRig()

@@ -1,15 +1,15 @@
 /** Three workers handle keys in order while etcd is in trouble. Each message is the next number of its key. */
 import { BackendUnavailableError, type Queue } from 'millrace'
 import { expect, it, onTestFinished } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
-import { expectStats } from '../../support/queues.js'
-import { scaled } from '../../support/scale.js'
-import { startEtcdCluster } from '../../support/servers/etcd-cluster.js'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { isWrite, Rig } from '../../support/sources/etcd/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+import { upTo } from '../../support/pipelines.ts'
+import { expectStats } from '../../support/queues.ts'
+import { scaled } from '../../support/scale.ts'
+import { startEtcdCluster } from '../../support/servers/etcd-cluster.ts'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.ts'
+import { isWrite, Rig } from '../../support/sources/etcd/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,12 +1,12 @@
 /** Work that does not fit into one transaction goes on in the next ones, until all of it is done. */
 import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import type { DriverClient } from '../../support/driver-client.js'
-import { expectStats } from '../../support/queues.js'
-import { revokeLeases } from '../../support/sources/etcd/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import type { DriverClient } from '../../support/driver-client.ts'
+import { expectStats } from '../../support/queues.ts'
+import { revokeLeases } from '../../support/sources/etcd/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

@@ -1,12 +1,12 @@
 /** Leases of etcd: when they are granted, what happens to claims when they end, and that none stays. */
 import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { expectStats } from '../../support/queues.js'
-import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { leaseStates, revokeLeases, unpolled } from '../../support/sources/etcd/rig.js'
-import { gate } from '../../support/wait.js'
-import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { eventsOf } from '../../support/events.ts'
+import { expectStats } from '../../support/queues.ts'
+import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { leaseStates, revokeLeases, unpolled } from '../../support/sources/etcd/rig.ts'
+import { gate } from '../../support/wait.ts'
+import { LEASE_MS, startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 let proxy: EtcdProxy

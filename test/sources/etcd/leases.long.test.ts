@@ -1,13 +1,13 @@
 /** Leases that last through long work, and races with their grant. `leases.gate.test.ts` has the quick cases. */
 import { type Delivery, mergeMap, pipe, type Queue, run, type SourceEvent } from 'millrace'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
-import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { revokeLeases } from '../../support/sources/etcd/rig.js'
-import { tick, until } from '../../support/wait.js'
-import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { eventsOf } from '../../support/events.ts'
+import { expectStats } from '../../support/queues.ts'
+import { pause } from '../../support/real-time.ts'
+import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { revokeLeases } from '../../support/sources/etcd/rig.ts'
+import { tick, until } from '../../support/wait.ts'
+import { LEASE_MS, startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 let proxy: EtcdProxy

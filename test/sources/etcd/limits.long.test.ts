@@ -1,13 +1,13 @@
 /** Requests that are too large for etcd: the client refuses one that cannot be split, and splits the others. */
 import { bytes, LimitError, MillraceError, mergeMap, pipe, type Queue, run } from 'millrace'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver/driver.js'
-import { expectStats } from '../../support/queues.js'
-import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { txnAsked } from '../../support/servers/etcd-wire.js'
-import { isTxn, isWrite, widthOf } from '../../support/sources/etcd/rig.js'
-import { startHandRig } from './hand-rig.js'
+import type { Claim } from '../../../src/contract/driver/driver.ts'
+import { expectStats } from '../../support/queues.ts'
+import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { txnAsked } from '../../support/servers/etcd-wire.ts'
+import { isTxn, isWrite, widthOf } from '../../support/sources/etcd/rig.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const KIB = 1_024
 const MIB = KIB * KIB

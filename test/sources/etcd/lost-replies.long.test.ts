@@ -5,11 +5,11 @@
  * and three plays together lose the reply to each transaction of a sequence.
  */
 import { describe, expect, it } from 'vitest'
-import { type Account, expectSameAs, type Life, lived, SEQUENCES, type Sequence } from '../../support/lost-replies.js'
-import { type EtcdProxy, type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { isTxn, isWrite, Rig, startRig } from '../../support/sources/etcd/rig.js'
-import { until } from '../../support/wait.js'
+import { type Account, expectSameAs, type Life, lived, SEQUENCES, type Sequence } from '../../support/lost-replies.ts'
+import { type EtcdProxy, type SeenCall, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { isTxn, isWrite, Rig, startRig } from '../../support/sources/etcd/rig.ts'
+import { until } from '../../support/wait.ts'
 
 const { server, rig } = await startRig()
 let lives = 0

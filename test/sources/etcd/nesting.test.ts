@@ -1,6 +1,6 @@
 import type { IRequestOp } from 'etcd3'
 import { expect, it } from 'vitest'
-import { nested } from '../../../src/sources/etcd/client/nesting.js'
+import { nested } from '../../../src/sources/etcd/client/nesting.ts'
 
 const innerOf = (op: IRequestOp) => op.request_txn?.success as IRequestOp[] | undefined
 const leavesOf = (ops: IRequestOp[]): IRequestOp[] =>

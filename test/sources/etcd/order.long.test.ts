@@ -1,15 +1,15 @@
 /** Messages are in the order of their commits, whatever the clocks of the producers say. */
 import { type Delivery, type Entry, MillraceError, mergeMap, pipe, type Queue, run } from 'millrace'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { seeded } from '../../../conformance/wait.js'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { scaled } from '../../support/scale.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
-import { Rig } from '../../support/sources/etcd/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import type { ProducerMessage } from './children/producer.js'
-import { startHandRig } from './hand-rig.js'
+import { seeded } from '../../../conformance/wait.ts'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { scaled } from '../../support/scale.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
+import { Rig } from '../../support/sources/etcd/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import type { ProducerMessage } from './children/producer.ts'
+import { startHandRig } from './hand-rig.ts'
 
 ignoreStalls()
 

@@ -1,7 +1,7 @@
 /** etcd deletes old outcomes by the page, mostly without reading them. It must never delete a newer message of the same id. */
 import type { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { startRig } from '../../support/sources/etcd/rig.js'
+import { startRig } from '../../support/sources/etcd/rig.ts'
 
 const { server, rig } = await startRig()
 

@@ -2,8 +2,8 @@ import { Etcd3 } from 'etcd3'
 import { InvalidOptionError, type Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { startRig } from '../../support/sources/etcd/rig.js'
-import { until } from '../../support/wait.js'
+import { startRig } from '../../support/sources/etcd/rig.ts'
+import { until } from '../../support/wait.ts'
 
 const { server, rig } = await startRig()
 

@@ -1,11 +1,11 @@
 /** The three classic kinds of queues, with the public API only. */
 import { type Delivery, deadLetter, InvalidOptionError, mergeMap, pipe, retryLater, run } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { expectStats } from '../../support/queues.js'
-import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { revokeLeases } from '../../support/sources/etcd/rig.js'
-import { startHandRig } from './hand-rig.js'
+import { eventsOf } from '../../support/events.ts'
+import { expectStats } from '../../support/queues.ts'
+import { type EtcdProxy, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { revokeLeases } from '../../support/sources/etcd/rig.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

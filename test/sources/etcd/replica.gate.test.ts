@@ -1,13 +1,13 @@
 /** A process plans from the values that it has read before. None of them may give a wrong answer. */
 import { QueueFullError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import type { DriverClient } from '../../support/driver-client.js'
-import { startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { isTxn } from '../../support/sources/etcd/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { until } from '../../support/wait.js'
-import { startHandRig } from './hand-rig.js'
+import { range } from '../../../conformance/wait.ts'
+import type { DriverClient } from '../../support/driver-client.ts'
+import { startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { isTxn } from '../../support/sources/etcd/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { until } from '../../support/wait.ts'
+import { startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 

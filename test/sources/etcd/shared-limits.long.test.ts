@@ -1,10 +1,10 @@
 /** A shared limit on a real server. Each process has its own clock, and only the test moves the time. */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/runtime/clock.js'
-import { EtcdBackend } from '../../../src/sources/etcd/backend.js'
-import { clientFactory } from '../../../src/sources/etcd/target.js'
-import { upTo } from '../../support/pipelines.js'
-import { revokeLeases, startRig } from '../../support/sources/etcd/rig.js'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
+import { EtcdBackend } from '../../../src/sources/etcd/backend.ts'
+import { clientFactory } from '../../../src/sources/etcd/target.ts'
+import { upTo } from '../../support/pipelines.ts'
+import { revokeLeases, startRig } from '../../support/sources/etcd/rig.ts'
 
 const { server, rig } = await startRig()
 const RATE = { limit: 10, perMs: 1_000 }

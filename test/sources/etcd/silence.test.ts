@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { Silence } from '../../../src/sources/etcd/client/silence.js'
-import { HandClock } from '../../support/hand-clock.js'
-import { gate } from '../../support/wait.js'
+import { Silence } from '../../../src/sources/etcd/client/silence.ts'
+import { HandClock } from '../../support/hand-clock.ts'
+import { gate } from '../../support/wait.ts'
 
 let clock: HandClock
 let silence: Silence

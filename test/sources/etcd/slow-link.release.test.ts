@@ -1,8 +1,8 @@
 /** The answer to a keepalive waits behind the replies that are on their way. gRPC drops a connection if that takes 3 s. */
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
-import { startSlowLink } from '../../support/servers/slow-link.js'
-import { startRig, urlOf } from '../../support/sources/etcd/rig.js'
+import { startSlowLink } from '../../support/servers/slow-link.ts'
+import { startRig, urlOf } from '../../support/sources/etcd/rig.ts'
 
 const { server, rig } = await startRig()
 

@@ -1,14 +1,14 @@
 /** When the backend acts by itself: it renews leases, returns messages, restarts its watch and repeats calls. */
 import { beforeEach, describe, expect, it } from 'vitest'
-import { Leases } from '../../../src/sources/etcd/leases.js'
-import type { DriverClient } from '../../support/driver-client.js'
-import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { isUnary, isWrite, revokeLeases, unpolled, urlOf } from '../../support/sources/etcd/rig.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { followed, nameOf } from '../../support/traffic.js'
-import { tick, until } from '../../support/wait.js'
-import { LEASE_MS, startHandRig } from './hand-rig.js'
+import { Leases } from '../../../src/sources/etcd/leases.ts'
+import type { DriverClient } from '../../support/driver-client.ts'
+import { type EtcdProxy, ofMethod, startEtcdProxy } from '../../support/servers/etcd-proxy.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { isUnary, isWrite, revokeLeases, unpolled, urlOf } from '../../support/sources/etcd/rig.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { followed, nameOf } from '../../support/traffic.ts'
+import { tick, until } from '../../support/wait.ts'
+import { LEASE_MS, startHandRig } from './hand-rig.ts'
 
 const { server, rig } = await startHandRig()
 const isWatch = ofMethod('Watch/Watch')

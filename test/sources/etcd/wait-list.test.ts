@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { KeyValue } from '../../../src/sources/etcd/client/client.js'
-import { Keys } from '../../../src/sources/etcd/records.js'
-import { WaitList } from '../../../src/sources/etcd/wait-list.js'
-import { HandClock } from '../../support/hand-clock.js'
-import { tick } from '../../support/wait.js'
+import type { KeyValue } from '../../../src/sources/etcd/client/client.ts'
+import { Keys } from '../../../src/sources/etcd/records.ts'
+import { WaitList } from '../../../src/sources/etcd/wait-list.ts'
+import { HandClock } from '../../support/hand-clock.ts'
+import { tick } from '../../support/wait.ts'
 
 const keys = new Keys('orders')
 let clock: HandClock

@@ -2,16 +2,16 @@
 
 import type { Queue } from 'millrace'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { expectStats } from '../../support/queues.js'
-import { pause } from '../../support/real-time.js'
-import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.js'
-import { Rig } from '../../support/sources/etcd/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import type { WorkerMessage } from '../../support/worker.js'
-import type { Blocked } from './children/block.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { expectStats } from '../../support/queues.ts'
+import { pause } from '../../support/real-time.ts'
+import { type EtcdServer, startEtcd } from '../../support/servers/etcd-server.ts'
+import { Rig } from '../../support/sources/etcd/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import type { WorkerMessage } from '../../support/worker.ts'
+import type { Blocked } from './children/block.ts'
 
 ignoreStalls()
 

@@ -2,9 +2,9 @@
 import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { afterAll, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { startEtcd } from '../../support/servers/etcd-server.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { startEtcd } from '../../support/servers/etcd-server.ts'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 60 * MINUTE_MS

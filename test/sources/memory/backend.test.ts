@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Hint, QueueDriver } from '../../../src/contract/driver/driver.js'
-import { ClosedError, InvalidOptionError } from '../../../src/contract/errors/errors.js'
-import { memoryBackend } from '../../../src/sources/memory/index.js'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { LIMITS, message, Rig } from '../../support/sources/memory/harness.js'
+import type { Hint, QueueDriver } from '../../../src/contract/driver/driver.ts'
+import { ClosedError, InvalidOptionError } from '../../../src/contract/errors/errors.ts'
+import { memoryBackend } from '../../../src/sources/memory/index.ts'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { LIMITS, message, Rig } from '../../support/sources/memory/harness.ts'
 
 const READY: Hint = { kind: 'ready' }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
 
 it('40 000 inboxes and groups that a program has left keep less than 50 bytes each', async () => {
   const program = await bundled(new URL('./children/inboxes.ts', import.meta.url))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
 
 async function play(scene: string) {
   const program = await bundled(new URL('./children/outcomes.ts', import.meta.url))

@@ -2,7 +2,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, vi } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
+import { upTo } from '../../support/pipelines.ts'
 
 const TURNS = 10
 

@@ -6,12 +6,12 @@ import * as fc from 'fast-check'
 import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
-import { type Claim, DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.js'
-import { comparable } from '../../support/differential/comparable.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { scaled } from '../../support/scale.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { type Claim, DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.ts'
+import { comparable } from '../../support/differential/comparable.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { scaled } from '../../support/scale.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
 
 ignorePostgresStalls()
 

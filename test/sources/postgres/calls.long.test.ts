@@ -1,13 +1,13 @@
 import { BackendUnavailableError } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it, vi } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.js'
-import { requestId } from '../../../src/contract/reserved/names.js'
-import { Session } from '../../../src/sources/postgres/connection/session.js'
-import { formatEntry } from '../../../src/sources/postgres/transactions/entries.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.ts'
+import { requestId } from '../../../src/contract/reserved/names.ts'
+import { Session } from '../../../src/sources/postgres/connection/session.ts'
+import { formatEntry } from '../../../src/sources/postgres/transactions/entries.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
 
 ignorePostgresStalls()
 

@@ -2,11 +2,11 @@
 import { postgresBackend } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { inTransactionOf } from '../../support/sources/postgres/operating/rig.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { inTransactionOf } from '../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -1,14 +1,14 @@
 import { Queue, StoreVersionError } from 'millrace'
 import { postgresBackend, postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.js'
-import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
-import { expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
-import { until } from '../../support/wait.js'
+import { range } from '../../../conformance/wait.ts'
+import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.ts'
+import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.ts'
+import { expectToWork, Rig } from '../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../support/wait.ts'
 
 ignorePostgresStalls()
 

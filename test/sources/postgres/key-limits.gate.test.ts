@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, it, type MockInstance, onTestFinished, vi } from 'vitest'
-import { all, range } from '../../../conformance/wait.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { changed, Rig } from '../../support/sources/postgres/operating/rig.js'
+import { all, range } from '../../../conformance/wait.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { changed, Rig } from '../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

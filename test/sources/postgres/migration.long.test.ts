@@ -1,13 +1,13 @@
 import { dashboard } from 'millrace/http'
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.js'
-import { millrace } from '../../support/cli/in-process.js'
-import { WITH_CLOSURES } from '../../support/releases/versions.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
-import { expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
+import { REVISIONS, schemaSql } from '../../../src/sources/postgres/sql/schema.ts'
+import { millrace } from '../../support/cli/in-process.ts'
+import { WITH_CLOSURES } from '../../support/releases/versions.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.ts'
+import { expectToWork, Rig } from '../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

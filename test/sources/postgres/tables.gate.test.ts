@@ -1,10 +1,10 @@
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.js'
-import { requestId } from '../../../src/contract/reserved/names.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/driver/driver.ts'
+import { requestId } from '../../../src/contract/reserved/names.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
 
 ignorePostgresStalls()
 

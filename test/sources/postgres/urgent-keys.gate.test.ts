@@ -1,10 +1,10 @@
 /** Tests urgent keys on the PostgreSQL schema of 0.12.0, whose functions lack the rule. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { drainPayloads } from '../../../conformance/steps.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.js'
-import { Rig } from '../../support/sources/postgres/operating/rig.js'
+import { drainPayloads } from '../../../conformance/steps.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.ts'
+import { Rig } from '../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { assemble } from '../../../src/sources/redis/lua/assemble.js'
-import { scriptWith } from '../../../src/sources/redis/source.js'
+import { assemble } from '../../../src/sources/redis/lua/assemble.ts'
+import { scriptWith } from '../../../src/sources/redis/source.ts'
 
 function assembled(text: string, module = 'function Tools.use() end'): string {
   return assemble({

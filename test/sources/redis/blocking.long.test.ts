@@ -1,7 +1,7 @@
 /** The server does nothing else while the script runs. So no request may work through all that a queue has stored. */
 import type { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.ts'
 import {
   backendOn,
   Client,
@@ -9,9 +9,9 @@ import {
   inspect,
   stopTidying,
   untilLater,
-} from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { idsOf } from '../../support/traffic.js'
+} from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { idsOf } from '../../support/traffic.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 import type { Claim } from 'millrace/driver'
 import { expect, it } from 'vitest'
-import { all, range } from '../../../conformance/wait.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { all, range } from '../../../conformance/wait.ts'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,14 +1,14 @@
 /** The cost of waiting. */
 import type { Delivery } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { pause, timed } from '../../support/real-time.js'
-import { named, startProxy } from '../../support/servers/proxy.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { skipBeside } from '../../support/sources/redis/harness.js'
-import { isScript, Rig } from '../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { holdingTime } from '../../support/steady-time.js'
-import { until } from '../../support/wait.js'
+import { pause, timed } from '../../support/real-time.ts'
+import { named, startProxy } from '../../support/servers/proxy.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { skipBeside } from '../../support/sources/redis/harness.ts'
+import { isScript, Rig } from '../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { holdingTime } from '../../support/steady-time.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,11 +1,11 @@
 /** What rare calls cost the server, in commands. */
 import { afterAll, describe, expect, it } from 'vitest'
-import { callsIn, infoOf } from '../../support/servers/redis-info.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendByHand, backendOn, Client, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { idsOf } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { callsIn, infoOf } from '../../support/servers/redis-info.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendByHand, backendOn, Client, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { idsOf } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Ageing, Paged } from '../../../src/contract/driver/driver.js'
-import { conserved } from '../../../src/testing/conserved.js'
-import { scaled } from '../../support/scale.js'
-import { infoOf, numberIn } from '../../support/servers/redis-info.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { message } from '../../support/sources/memory/harness.js'
+import type { Ageing, Paged } from '../../../src/contract/driver/driver.ts'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { scaled } from '../../support/scale.ts'
+import { infoOf, numberIn } from '../../support/servers/redis-info.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { message } from '../../support/sources/memory/harness.ts'
 import {
   backendOn,
   Client,
@@ -13,9 +13,9 @@ import {
   inspect,
   queueOn,
   skipBeside,
-} from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+} from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** Closes backends before, while and after they connect. */
 import { Cluster, Redis } from 'ioredis'
 import { type Backend, Queue } from 'millrace'
-import type { RedisServer } from '../../support/servers/redis-server.js'
-import { tick } from '../../support/wait.js'
+import type { RedisServer } from '../../support/servers/redis-server.ts'
+import { tick } from '../../support/wait.ts'
 
 export const TARGETS = [
   ['a URL', ({ url }: RedisServer) => url],

@@ -1,11 +1,11 @@
 /** A `volatile-…` policy evicts any key that expires, as do those of a queue that was closed under another policy, or by 0.17.0. */
 import { consume } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { diagnoseStore } from '../../../src/diagnosis/store/findings.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { diagnoseStore } from '../../../src/diagnosis/store/findings.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

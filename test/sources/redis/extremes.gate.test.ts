@@ -1,9 +1,9 @@
 import { Queue } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { conserved } from '../../../src/testing/conserved.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

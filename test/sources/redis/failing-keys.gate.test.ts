@@ -1,12 +1,12 @@
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { HOUR_MS, outage } from '../../../conformance/driver/outage-marks.js'
-import { range } from '../../../conformance/wait.js'
-import { readStoredKeys } from '../../../src/diagnosis/failing-keys.js'
-import { describeKeyList } from '../../../src/diagnosis/words.js'
-import { DriverClient } from '../../support/driver-client.js'
-import { backendOn, freshServer } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { HOUR_MS, outage } from '../../../conformance/driver/outage-marks.ts'
+import { range } from '../../../conformance/wait.ts'
+import { readStoredKeys } from '../../../src/diagnosis/failing-keys.ts'
+import { describeKeyList } from '../../../src/diagnosis/words.ts'
+import { DriverClient } from '../../support/driver-client.ts'
+import { backendOn, freshServer } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,12 +1,12 @@
 import { Queue, Topic } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { DEFAULT_SETTINGS, type NewMessage, type SettleCommand } from '../../../src/contract/driver/driver.js'
-import * as requests from '../../../src/sources/redis/calls/requests.js'
-import { infoOf } from '../../support/servers/redis-info.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, freshServer, inspect, stopTidying } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { range } from '../../../conformance/wait.ts'
+import { DEFAULT_SETTINGS, type NewMessage, type SettleCommand } from '../../../src/contract/driver/driver.ts'
+import * as requests from '../../../src/sources/redis/calls/requests.ts'
+import { infoOf } from '../../support/servers/redis-info.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, freshServer, inspect, stopTidying } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { Fleet, fleetCases } from '../../support/sources/redis/fleet.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { Fleet, fleetCases } from '../../support/sources/redis/fleet.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

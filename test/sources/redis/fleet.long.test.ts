@@ -1,12 +1,12 @@
 import { Cluster } from 'ioredis'
 import { afterAll, describe, it } from 'vitest'
-import { pause } from '../../support/real-time.js'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { startSentinel } from '../../support/servers/redis-sentinel.js'
-import { Fleet, fleetCases } from '../../support/sources/redis/fleet.js'
-import { backendOn, Client, freshServer } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+import { pause } from '../../support/real-time.ts'
+import { startCluster } from '../../support/servers/redis-cluster.ts'
+import { startSentinel } from '../../support/servers/redis-sentinel.ts'
+import { Fleet, fleetCases } from '../../support/sources/redis/fleet.ts'
+import { backendOn, Client, freshServer } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

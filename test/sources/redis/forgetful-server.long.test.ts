@@ -3,8 +3,8 @@
 import type { Queue } from 'millrace'
 import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Claim } from '../../../src/contract/driver/driver.js'
-import { startRedis } from '../../support/servers/redis-server.js'
+import type { Claim } from '../../../src/contract/driver/driver.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
 import {
   allKeys,
   backendOn,
@@ -15,10 +15,10 @@ import {
   queueOn,
   timeOf,
   untilLater,
-} from '../../support/sources/redis/harness.js'
-import { startLiar } from '../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { tick, withoutTimers } from '../../support/wait.js'
+} from '../../support/sources/redis/harness.ts'
+import { startLiar } from '../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { tick, withoutTimers } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { StoreVersionError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { VERBS } from './tour.js'
+import { eventsOf } from '../../support/events.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, failureOf, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { VERBS } from './tour.ts'
 
 ignoreStalls()
 

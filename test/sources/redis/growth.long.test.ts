@@ -2,11 +2,11 @@
 import { merge, mergeMap, pipe, runWorker } from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { upTo } from '../../support/pipelines.js'
-import { infoOf, numberIn } from '../../support/servers/redis-info.js'
-import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { holdingTime, skip, skipDuring } from '../../support/steady-time.js'
+import { upTo } from '../../support/pipelines.ts'
+import { infoOf, numberIn } from '../../support/servers/redis-info.ts'
+import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { holdingTime, skip, skipDuring } from '../../support/steady-time.ts'
 
 ignoreStalls()
 

@@ -2,8 +2,8 @@ import { Redis } from 'ioredis'
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { until } from '../../support/wait.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { until } from '../../support/wait.ts'
 
 const server = await startRedis()
 const [admin, backend] = [new Redis(server.url), redisBackend(server.url)]

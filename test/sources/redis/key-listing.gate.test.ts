@@ -2,10 +2,10 @@
 import { Redis } from 'ioredis'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { queueOn } from '../../support/queues.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { range } from '../../../conformance/wait.ts'
+import { queueOn } from '../../support/queues.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

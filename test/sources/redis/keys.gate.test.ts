@@ -2,9 +2,9 @@ import type { Redis } from 'ioredis'
 import { type Backend, Queue, Topic } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { tour, tourOfLimits } from './tour.js'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { tour, tourOfLimits } from './tour.ts'
 
 ignoreStalls()
 

@@ -1,12 +1,12 @@
 /** Workers in separate processes. `test/features/store-outages/kills.gate.test.ts` lets them die. */
 import { describe, expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { expectStats } from '../../support/queues.js'
-import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import type { WorkerMessage } from '../../support/worker.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { expectStats } from '../../support/queues.ts'
+import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import type { WorkerMessage } from '../../support/worker.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** The ack of a large message names its key, so that the script need not read the payload. */
 import { afterAll, expect, it } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, inspect, stopTidying } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, inspect, stopTidying } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

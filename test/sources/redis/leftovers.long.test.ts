@@ -2,11 +2,11 @@
 import { run } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { it } from 'vitest'
-import { within } from '../../support/real-time.js'
-import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import { closeEarly, TARGETS } from './early-closes.js'
+import { within } from '../../support/real-time.ts'
+import { backendOn, freshServer, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import { closeEarly, TARGETS } from './early-closes.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** Limits on claims: what they cost the server, and what happens when it loses a part of them. */
 import type { Redis } from 'ioredis'
 import { expect, it } from 'vitest'
-import { backendOn, Client, freshServer, inspect, stopTidying } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { backendOn, Client, freshServer, inspect, stopTidying } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

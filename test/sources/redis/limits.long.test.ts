@@ -1,11 +1,11 @@
 /** Limits on claims hold for many processes, some of which are killed. */
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.js'
-import { allKeys, backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import type { WorkerMessage } from '../../support/worker.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { CLAIM_BOUNDS, expectBoundsKept } from '../../support/claim-bounds.ts'
+import { allKeys, backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import type { WorkerMessage } from '../../support/worker.ts'
 
 ignoreStalls()
 

@@ -2,12 +2,12 @@
 import { Redis } from 'ioredis'
 import { drain, mergeMap, pipe } from 'millrace'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { expectSameWithAnyLost, type Life, lived, SEQUENCES } from '../../support/lost-replies.js'
-import { inGroups } from '../../support/rig.js'
-import { type RedisProxy, startProxy } from '../../support/servers/proxy.js'
-import { type RedisServer, startRedis } from '../../support/servers/redis-server.js'
-import { isScript, Rig } from '../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { expectSameWithAnyLost, type Life, lived, SEQUENCES } from '../../support/lost-replies.ts'
+import { inGroups } from '../../support/rig.ts'
+import { type RedisProxy, startProxy } from '../../support/servers/proxy.ts'
+import { type RedisServer, startRedis } from '../../support/servers/redis-server.ts'
+import { isScript, Rig } from '../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 import { BackendError, drain, mergeMap, pipe, rateLimit, Topic } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { millrace } from '../../support/cli/in-process.js'
-import { eventsOf } from '../../support/events.js'
-import type { RedisServer } from '../../support/servers/redis-server.js'
-import { message } from '../../support/sources/memory/harness.js'
+import { millrace } from '../../support/cli/in-process.ts'
+import { eventsOf } from '../../support/events.ts'
+import type { RedisServer } from '../../support/servers/redis-server.ts'
+import { message } from '../../support/sources/memory/harness.ts'
 import {
   allKeys,
   backendOn,
@@ -14,9 +14,9 @@ import {
   inspect,
   queueOn,
   untilLater,
-} from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { gate } from '../../support/wait.js'
+} from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { gate } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
-import { channelOf, keysOf, prefixOf, slotOf, tagOf } from '../../../src/sources/redis/keys.js'
-import { withoutPoll } from '../../support/rig.js'
-import { scaled } from '../../support/scale.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { channelOf, keysOf, prefixOf, slotOf, tagOf } from '../../../src/sources/redis/keys.ts'
+import { withoutPoll } from '../../support/rig.ts'
+import { scaled } from '../../support/scale.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

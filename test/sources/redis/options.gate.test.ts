@@ -2,7 +2,7 @@ import { Cluster } from 'ioredis'
 import { InvalidOptionError, UnsupportedError } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { failureOf } from '../../support/sources/redis/harness.js'
+import { failureOf } from '../../support/sources/redis/harness.ts'
 
 const NOWHERE = { host: '127.0.0.1', port: 1, lazyConnect: true }
 

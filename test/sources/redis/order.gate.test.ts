@@ -1,11 +1,11 @@
 import { Redis } from 'ioredis'
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import { SOURCE } from '../../../src/sources/redis/source.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { backendOn, Client, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { SOURCE } from '../../../src/sources/redis/source.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { backendOn, Client, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

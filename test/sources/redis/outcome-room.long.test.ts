@@ -1,8 +1,8 @@
 /** The default bound on outcomes yields to the size of the server. */
 import { consume } from 'millrace'
 import { expect, it } from 'vitest'
-import { backendOn, freshServer, inspect, queueOn, untilLater } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { backendOn, freshServer, inspect, queueOn, untilLater } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

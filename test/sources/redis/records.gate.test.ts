@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, inspect } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, inspect } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -2,12 +2,12 @@
 import type { Redis } from 'ioredis'
 import { BackendError, InvalidOptionError, Topic } from 'millrace'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
-import { conserved } from '../../../src/testing/conserved.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { message } from '../../support/sources/memory/harness.js'
-import { allKeys, backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { tour } from './tour.js'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { message } from '../../support/sources/memory/harness.ts'
+import { allKeys, backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { tour } from './tour.ts'
 
 ignoreStalls()
 

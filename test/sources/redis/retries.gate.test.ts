@@ -1,7 +1,7 @@
 /** The index of retries, which the releases before 0.16.0 have not kept. */
 import { expect, it } from 'vitest'
-import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { all } from '../../support/workflow/world.js'
+import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { all } from '../../support/workflow/world.ts'
 
 const HOUR_MS = 3_600_000
 const [STATE, INDEX, FAILED] = ['millrace:{q}:queue', 'millrace:{q}:retries', 'millrace:{q}:failed']

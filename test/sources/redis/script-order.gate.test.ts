@@ -1,11 +1,11 @@
 /** Three servers stand for the nodes of a cluster. The test holds back their replies, and chooses whose next reply arrives. */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { Script } from '../../../src/sources/redis/calls/script.js'
-import type { RedisClient } from '../../../src/sources/redis/client.js'
-import { freshServer, inspect } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { gate, tick } from '../../support/wait.js'
+import { Script } from '../../../src/sources/redis/calls/script.ts'
+import type { RedisClient } from '../../../src/sources/redis/client.ts'
+import { freshServer, inspect } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { gate, tick } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,9 +1,9 @@
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { conserved } from '../../../src/testing/conserved.js'
-import { eventsOf } from '../../support/events.js'
-import { callsIn, infoOf } from '../../support/servers/redis-info.js'
-import { startRedis } from '../../support/servers/redis-server.js'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { eventsOf } from '../../support/events.ts'
+import { callsIn, infoOf } from '../../support/servers/redis-info.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
 import {
   backendOn,
   Client,
@@ -12,8 +12,8 @@ import {
   inspect,
   queueOn,
   timeOf,
-} from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+} from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -2,11 +2,11 @@ import { inspect as inspectDeeply } from 'node:util'
 import { BackendError, BackendUnavailableError, MillraceError, Queue } from 'millrace'
 import { type RedisTarget, redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { eventsOf } from '../../support/events.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, failureOf, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

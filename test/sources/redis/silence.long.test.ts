@@ -1,13 +1,13 @@
 /** A process that is busy, and outages that are long. `connection/timing.gate.test.ts` has the limits of silence. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { eventsOf } from '../../support/events.js'
-import { block } from '../../support/real-time.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, freshServer, queueOn, watched } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { followed } from '../../support/traffic.js'
-import { until } from '../../support/wait.js'
+import { eventsOf } from '../../support/events.ts'
+import { block } from '../../support/real-time.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, failureOf, freshServer, queueOn, watched } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { followed } from '../../support/traffic.ts'
+import { until } from '../../support/wait.ts'
 
 // In real time, because steady time would hide the block.
 describe('a connection', () => {

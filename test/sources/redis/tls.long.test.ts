@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { writeCertificate } from '../../support/servers/certificate.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { writeCertificate } from '../../support/servers/certificate.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client, failureOf, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

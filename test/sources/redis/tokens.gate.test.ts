@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
+import { DEFAULT_SETTINGS } from '../../../src/contract/settings/settings.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
 
 ignoreStalls()
 

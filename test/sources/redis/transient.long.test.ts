@@ -2,13 +2,13 @@
 import { Cluster } from 'ioredis'
 import { BackendUnavailableError, consume, type QueueOptions, Topic } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { startTcpProxy } from '../../support/servers/tcp-proxy.js'
-import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { urlOf } from '../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import { VERBS } from './tour.js'
+import { startCluster } from '../../support/servers/redis-cluster.ts'
+import { startTcpProxy } from '../../support/servers/tcp-proxy.ts'
+import { allKeys, backendOn, Client, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { urlOf } from '../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import { VERBS } from './tour.ts'
 
 ignoreStalls()
 

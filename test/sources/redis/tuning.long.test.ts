@@ -2,14 +2,14 @@
 import { crc32 } from 'node:zlib'
 import { mergeMap, pipe, type Queue, rateLimit, run } from 'millrace'
 import { afterAll, describe, expect, it } from 'vitest'
-import { range } from '../../../conformance/wait.js'
-import { programOf } from '../../support/examples/recipes/excerpt.js'
-import { named, startProxy } from '../../support/servers/proxy.js'
-import { startCluster } from '../../support/servers/redis-cluster.js'
-import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { holdingTime } from '../../support/steady-time.js'
-import { tick } from '../../support/wait.js'
+import { range } from '../../../conformance/wait.ts'
+import { programOf } from '../../support/examples/recipes/excerpt.ts'
+import { named, startProxy } from '../../support/servers/proxy.ts'
+import { startCluster } from '../../support/servers/redis-cluster.ts'
+import { backendOn, freshServer, inspect, queueOn } from '../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { holdingTime } from '../../support/steady-time.ts'
+import { tick } from '../../support/wait.ts'
 
 ignoreStalls()
 

@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis'
 import { afterAll, expect, it, vi } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { backendOn, Client } from '../../support/sources/redis/harness.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { backendOn, Client } from '../../support/sources/redis/harness.ts'
 
 const server = await startRedis()
 afterAll(() => server.stop())

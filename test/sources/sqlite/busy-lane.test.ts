@@ -3,11 +3,11 @@ import { renameSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Queue } from 'millrace'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Statements } from '../../../src/sources/sqlite/database.js'
-import { OpenFiles } from '../../../src/sources/sqlite/file/open-files.js'
-import { backendOn, Client, connect, freshPath } from '../../support/sources/sqlite/rig.js'
-import { until } from '../../support/wait.js'
-import { databaseInStoppedTime, stepClock } from './clocks.js'
+import { Statements } from '../../../src/sources/sqlite/database.ts'
+import { OpenFiles } from '../../../src/sources/sqlite/file/open-files.ts'
+import { backendOn, Client, connect, freshPath } from '../../support/sources/sqlite/rig.ts'
+import { until } from '../../support/wait.ts'
+import { databaseInStoppedTime, stepClock } from './clocks.ts'
 
 it('a claim writes few counters, and does not read the oldest outcome again in the same millisecond', async () => {
   const client = new Client(backendOn(databaseInStoppedTime()))

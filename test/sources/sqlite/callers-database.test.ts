@@ -12,7 +12,7 @@ import {
   freshPath,
   IS_BUILT_IN,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
+} from '../../support/sources/sqlite/rig.ts'
 
 it('a database that was opened by a relative path keeps its file when the process changes its directory', async () => {
   const [here, there] = [freshPath(), freshPath()]

@@ -1,6 +1,6 @@
 /** Claims on one file through independent connections. */
 import { describe, expect, it } from 'vitest'
-import { backendOn, clientOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
+import { backendOn, clientOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
 
 describe('a second queue object on a live queue', () => {
   it('takes no claim from the first, and waits for new messages', async () => {

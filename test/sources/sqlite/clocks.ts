@@ -1,7 +1,7 @@
 /** Clocks for tests on a real file. The timers that wait for locks and poll the file stay real. */
 import type BetterSqlite from 'better-sqlite3'
 import { onTestFinished, vi } from 'vitest'
-import { Database, freshPath } from '../../support/sources/sqlite/rig.js'
+import { Database, freshPath } from '../../support/sources/sqlite/rig.ts'
 
 function realUptime(): number {
   // biome-ignore lint/plugin: a replaced clock begins where the real one stands

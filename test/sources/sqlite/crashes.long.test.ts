@@ -3,11 +3,11 @@ import { copyFileSync, existsSync, readFileSync, truncateSync, writeFileSync } f
 import { basename, join } from 'node:path'
 import type { Queue, QueueStats } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { conserved } from '../../../src/testing/conserved.js'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { backendOn, connect, expectWhole, freshFolder, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import type { Left } from './children/leave.js'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { backendOn, connect, expectWhole, freshFolder, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import type { Left } from './children/leave.ts'
 
 const leave = await bundled(new URL('./children/leave.ts', import.meta.url))
 

@@ -1,8 +1,8 @@
 /** A queue of a hundred thousand messages. */
 import { statSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { backendOn, Client, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { tick } from '../../support/wait.js'
+import { backendOn, Client, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { tick } from '../../support/wait.ts'
 
 async function fill(client: Client, count: number): Promise<void> {
   for (let from = 0; from < count; from += 5_000) {

@@ -1,9 +1,9 @@
 /** Full and read-only disks: mounts that only the child process sees. */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { conserved } from '../../../src/testing/conserved.js'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
+import { conserved } from '../../../src/testing/conserved.ts'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
 import {
   backendOn,
   clientOn,
@@ -12,9 +12,9 @@ import {
   freshFolder,
   freshPath,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
-import type { DiskReport } from './children/disk.js'
-import type { RemediesReport } from './children/remedies.js'
+} from '../../support/sources/sqlite/rig.ts'
+import type { DiskReport } from './children/disk.ts'
+import type { RemediesReport } from './children/remedies.ts'
 
 const UNSHARE = ['unshare', '--user', '--map-root-user', '--mount']
 /** Mounts a disk on the folder, and then starts the program. */

@@ -1,8 +1,8 @@
 /** A user's test may replace all timers and clocks with fakes, and never advance them. */
 import { consume } from 'millrace'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { backendOn, freshPath, lock, queueOn } from '../../support/sources/sqlite/rig.js'
-import { gate } from '../../support/wait.js'
+import { backendOn, freshPath, lock, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { gate } from '../../support/wait.ts'
 
 const { setImmediate } = globalThis
 

@@ -4,8 +4,8 @@ import { mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'no
 import { dirname } from 'node:path'
 import { type Backend, BackendError, BackendUnavailableError, StoreVersionError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
-import { VERSION } from '../../../src/sources/sqlite/schema.js'
+import { isOpenDatabase } from '../../../src/sources/sqlite/database.ts'
+import { VERSION } from '../../../src/sources/sqlite/schema.ts'
 import {
   backendOn,
   Client,
@@ -15,7 +15,7 @@ import {
   freshPath,
   IS_BUILT_IN,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
+} from '../../support/sources/sqlite/rig.ts'
 
 /** Every way to read a queue. Each must reject, and none may report an empty queue. */
 async function refusals(backend: Backend): Promise<Error[]> {

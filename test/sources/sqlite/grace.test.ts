@@ -1,7 +1,7 @@
 /** Settlements that one commit confirms while their consumer stops. */
 import { mergeMap, pipe, run } from 'millrace'
 import { expect, it } from 'vitest'
-import { backendOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
+import { backendOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
 
 it('counts each settlement of one transaction as settled during the grace', async () => {
   const queue = queueOn(backendOn(freshPath()))

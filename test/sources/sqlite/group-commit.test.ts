@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { BackendError, LimitError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver/driver.js'
-import { type Client, clientOn, connect, expectWhole, freshPath } from '../../support/sources/sqlite/rig.js'
-import { stepClock } from './clocks.js'
+import type { Claim } from '../../../src/contract/driver/driver.ts'
+import { type Client, clientOn, connect, expectWhole, freshPath } from '../../support/sources/sqlite/rig.ts'
+import { stepClock } from './clocks.ts'
 
 /** Counts the commits in the write-ahead log: a commit frame has the size of the database. */
 function commits(path: string): number {

@@ -2,9 +2,9 @@
 
 import { BackendError } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
-import { backendOn, clientOn, connect, expectWhole, firstValue, queueOn } from '../../support/sources/sqlite/rig.js'
-import { tick } from '../../support/wait.js'
+import { isOpenDatabase } from '../../../src/sources/sqlite/database.ts'
+import { backendOn, clientOn, connect, expectWhole, firstValue, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { tick } from '../../support/wait.ts'
 
 describe('a database in memory', () => {
   it('is shared with the caller, and never used inside its transactions', async () => {

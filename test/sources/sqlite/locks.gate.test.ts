@@ -3,9 +3,9 @@
 import { BackendUnavailableError, ClosedError } from 'millrace'
 import { faultyBackend } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { pathOf } from '../../../src/sources/sqlite/database.js'
-import { eventsOf } from '../../support/events.js'
-import { LOCKS } from '../../support/sources/sqlite/locked-file/shop.js'
+import { pathOf } from '../../../src/sources/sqlite/database.ts'
+import { eventsOf } from '../../support/events.ts'
+import { LOCKS } from '../../support/sources/sqlite/locked-file/shop.ts'
 import {
   backendOn,
   clientOn,
@@ -14,10 +14,10 @@ import {
   freshPath,
   lock,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { tick, until, withoutTimers } from '../../support/wait.js'
-import { databaseInStoppedTime } from './clocks.js'
+} from '../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { tick, until, withoutTimers } from '../../support/wait.ts'
+import { databaseInStoppedTime } from './clocks.ts'
 
 it('an enqueue that aborts behind a lock is not stored, and its neighbours keep their order', async () => {
   const [path, stop] = [freshPath(), new AbortController()]

@@ -3,11 +3,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Queue } from 'millrace'
 import { describe, expect, it, vi } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { backendOn, expectWhole, freshPath, lock, queueOn } from '../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { databaseInStoppedTime } from './clocks.js'
+import { bundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { backendOn, expectWhole, freshPath, lock, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { databaseInStoppedTime } from './clocks.ts'
 
 const hold = await bundled(new URL('./children/hold.ts', import.meta.url))
 

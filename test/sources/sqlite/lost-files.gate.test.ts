@@ -13,7 +13,7 @@ import {
   freshPath,
   IS_BUILT_IN,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
+} from '../../support/sources/sqlite/rig.ts'
 
 const KILL = `process.kill(process.pid, 'SIGKILL')`
 

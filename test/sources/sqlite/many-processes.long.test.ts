@@ -1,12 +1,12 @@
 /** Many processes on one host share one file. */
 import { describe, expect, it } from 'vitest'
-import { allBundled } from '../../support/bundled.js'
-import { Child } from '../../support/child.js'
-import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import type { Consumed } from './children/consume.js'
-import type { Produced } from './children/enqueue.js'
+import { allBundled } from '../../support/bundled.ts'
+import { Child } from '../../support/child.ts'
+import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import type { Consumed } from './children/consume.ts'
+import type { Produced } from './children/enqueue.ts'
 
 ignoreStalls()
 

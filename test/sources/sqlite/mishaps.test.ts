@@ -11,9 +11,9 @@ import {
   freshPath,
   IS_BUILT_IN,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
-import { withoutTimers } from '../../support/wait.js'
-import { databaseInStoppedTime, stepClock } from './clocks.js'
+} from '../../support/sources/sqlite/rig.ts'
+import { withoutTimers } from '../../support/wait.ts'
+import { databaseInStoppedTime, stepClock } from './clocks.ts'
 
 const DAY_MS = 24 * 3_600_000
 

@@ -1,6 +1,6 @@
 /** Most users have no better-sqlite3, while the other tests of SQLite take it. */
 import { expect, it } from 'vitest'
-import { ROOT, run } from '../../support/package/run.js'
+import { ROOT, run } from '../../support/package/run.ts'
 
 const TESTS = ['test/sources/conformance/sqlite', 'test/sources/sqlite']
 

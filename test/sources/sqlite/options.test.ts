@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { InvalidOptionError } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { describe, expect, it } from 'vitest'
-import { connect, freshFolder, freshPath } from '../../support/sources/sqlite/rig.js'
+import { connect, freshFolder, freshPath } from '../../support/sources/sqlite/rig.ts'
 
 function refusal(database: unknown, options?: unknown): unknown {
   try {

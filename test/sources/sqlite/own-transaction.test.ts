@@ -18,8 +18,8 @@ import {
 } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { isOpenDatabase } from '../../../src/sources/sqlite/database.js'
-import { Database, transact } from '../../support/sources/sqlite/rig.js'
+import { isOpenDatabase } from '../../../src/sources/sqlite/database.ts'
+import { Database, transact } from '../../support/sources/sqlite/rig.ts'
 
 let folder: string
 let db: BetterSqlite.Database

@@ -1,6 +1,6 @@
 /** Neighbouring rows are claimed and acked by one statement. The result must be that of one statement for each. */
 import { describe, expect, it } from 'vitest'
-import type { Claim } from '../../../src/contract/driver/driver.js'
+import type { Claim } from '../../../src/contract/driver/driver.ts'
 import {
   backendOn,
   Client,
@@ -9,8 +9,8 @@ import {
   expectWhole,
   freshPath,
   queueOn,
-} from '../../support/sources/sqlite/rig.js'
-import { until } from '../../support/wait.js'
+} from '../../support/sources/sqlite/rig.ts'
+import { until } from '../../support/wait.ts'
 
 const IDS = ['a', 'b', 'c', 'd', 'e']
 

@@ -2,11 +2,11 @@
 
 import { statSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { requestId } from '../../../src/contract/reserved/names.js'
-import { pathOf } from '../../../src/sources/sqlite/database.js'
-import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from '../../support/sources/sqlite/rig.js'
-import { until } from '../../support/wait.js'
-import { databaseInStoppedTime } from './clocks.js'
+import { requestId } from '../../../src/contract/reserved/names.ts'
+import { pathOf } from '../../../src/sources/sqlite/database.ts'
+import { type Client, clientOn, connect, expectWhole, firstValue, freshPath } from '../../support/sources/sqlite/rig.ts'
+import { until } from '../../support/wait.ts'
+import { databaseInStoppedTime } from './clocks.ts'
 
 const KEEP_TEN = { outcomesMs: 3_600_000, maxOutcomes: 10 }
 

@@ -4,9 +4,9 @@ import type Database from 'better-sqlite3'
 import { BackendError, consume, type QueueOptions } from 'millrace'
 import type { SqliteBackendOptions } from 'millrace/sqlite'
 import { describe, expect, it } from 'vitest'
-import { backendOn, clientOn, connect, firstValue, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { gate } from '../../support/wait.js'
-import { databaseWith } from './clocks.js'
+import { backendOn, clientOn, connect, firstValue, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { gate } from '../../support/wait.ts'
+import { databaseWith } from './clocks.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -3,11 +3,11 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../support/steady-clock.js'
-import { until } from '../../support/wait.js'
-import type { Worked } from './children/worker.js'
+import { bundled } from '../../support/bundled.ts'
+import { backendOn, connect, expectWhole, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../support/steady-clock.ts'
+import { until } from '../../support/wait.ts'
+import type { Worked } from './children/worker.ts'
 
 ignoreStalls()
 

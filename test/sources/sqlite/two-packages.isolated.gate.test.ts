@@ -9,7 +9,7 @@ import Database from 'better-sqlite3'
 import { BackendError, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../support/bundled.js'
+import { bundled } from '../../support/bundled.ts'
 
 const THREAD = await bundled(new URL('children/take-in-thread.ts', import.meta.url))
 

@@ -2,8 +2,8 @@
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { backendOn, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { until } from '../../support/wait.js'
+import { backendOn, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { until } from '../../support/wait.ts'
 
 it('the commits of another connection to another queue send no hint', async () => {
   const path = freshPath()

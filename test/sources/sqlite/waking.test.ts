@@ -1,10 +1,10 @@
 /** A waiting consumer gets hints: at once from its own process, and soon from another backend. */
 import type { Backend } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import type { Hint } from '../../../src/contract/driver/driver.js'
-import { backendOn, Client, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.js'
-import { tick, until } from '../../support/wait.js'
-import { stepClock } from './clocks.js'
+import type { Hint } from '../../../src/contract/driver/driver.ts'
+import { backendOn, Client, clientOn, freshPath, queueOn } from '../../support/sources/sqlite/rig.ts'
+import { tick, until } from '../../support/wait.ts'
+import { stepClock } from './clocks.ts'
 
 /** Records the hints that a client gets from now on. */
 function hintsOf(client: Client): Hint[] {

@@ -7,12 +7,12 @@ import { BackendError, InvalidOptionError, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { writeCertificate } from '../../support/servers/certificate.js'
-import { reservePort } from '../../support/servers/free-ports.js'
-import { startPostgres } from '../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.js'
-import { startRedis } from '../../support/servers/redis-server.js'
-import { expectRefusal, expectToWork, Rig } from '../../support/sources/postgres/operating/rig.js'
+import { writeCertificate } from '../../support/servers/certificate.ts'
+import { reservePort } from '../../support/servers/free-ports.ts'
+import { startPostgres } from '../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../support/servers/postgres/stalls.ts'
+import { startRedis } from '../../support/servers/redis-server.ts'
+import { expectRefusal, expectToWork, Rig } from '../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -2,7 +2,7 @@
 import { BackendError, type MillraceWarning, Queue } from 'millrace'
 import { type RedisBackendOptions, redisBackend } from 'millrace/redis'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startRedis } from '../../support/servers/redis-server.js'
+import { startRedis } from '../../support/servers/redis-server.ts'
 
 const server = await startRedis()
 afterAll(() => server.stop())

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Queue, type QueuedMessage, type QueueOptions } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { onTestFinished, vi } from 'vitest'
-import { runCommand } from '../../../src/cli/program.js'
+import { runCommand } from '../../../src/cli/program.ts'
 
 class Exit extends Error {}
 

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { onTestFinished } from 'vitest'
-import { bundled } from '../bundled.js'
-import { STEADY } from '../child.js'
+import { bundled } from '../bundled.ts'
+import { STEADY } from '../child.ts'
 
 interface Ended {
   readonly code: number | NodeJS.Signals | null

@@ -2,8 +2,8 @@
 import { type Delivery, mergeMap, Queue, type QueueOptions, rateLimit, run, runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
-import { Monitor } from '../../../src/http/dashboard/monitor/monitor.js'
-import { upTo, wait } from '../pipelines.js'
+import { Monitor } from '../../../src/http/dashboard/monitor/monitor.ts'
+import { upTo, wait } from '../pipelines.ts'
 
 export interface Plan {
   readonly settings?: Partial<QueueOptions<number>>

@@ -1,7 +1,7 @@
 /** Leaves a store as workers do after the calls of some keys have met an outage. */
 import type { Queue } from 'millrace'
-import { openQueueOf } from '../../../src/engine/store/open-queue.js'
-import { outageLine } from '../../../src/engine/store/stored-wait.js'
+import { openQueueOf } from '../../../src/engine/store/open-queue.ts'
+import { outageLine } from '../../../src/engine/store/stored-wait.ts'
 
 const HOUR = 3_600_000
 

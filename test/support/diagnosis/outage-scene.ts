@@ -2,11 +2,11 @@
 import { flatMapPayload, mapPayload, mergeMap, outlastOutages, Queue, run } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { onTestFinished, vi } from 'vitest'
-import { clockOf } from '../../../src/contract/runtime/clock.js'
-import { loadDiagnosis } from '../../../src/diagnose.js'
-import { adviseOnMessage } from '../../../src/diagnosis/advice.js'
-import { onFakeClock, pass } from '../fake-clock.js'
-import { upTo } from '../pipelines.js'
+import { clockOf } from '../../../src/contract/runtime/clock.ts'
+import { loadDiagnosis } from '../../../src/diagnose.ts'
+import { adviseOnMessage } from '../../../src/diagnosis/advice.ts'
+import { onFakeClock, pass } from '../fake-clock.ts'
+import { upTo } from '../pipelines.ts'
 
 export const MINUTE = 60_000
 export const REFUSED = 'TypeError: fetch failed, because of Error: no (code ECONNREFUSED)'

@@ -1,7 +1,7 @@
 import type { Backend } from 'millrace'
 import { Task, Workflow, type WorkflowOptions } from 'millrace/workflow'
 import { onTestFinished } from 'vitest'
-import { until } from '../wait.js'
+import { until } from '../wait.ts'
 
 /** A workflow whose input says what a run does. The queue `ship` has no worker. */
 export function shop(backend: Backend, options: Partial<WorkflowOptions> = {}) {

@@ -2,7 +2,7 @@
  * The steps that compare the limits of single keys.
  */
 import * as fc from 'fast-check'
-import { outage } from './outage-steps.real-time.js'
+import { outage } from './outage-steps.real-time.ts'
 import {
   ackLast,
   changeClaimLimits,
@@ -14,7 +14,7 @@ import {
   settleBy,
   step,
   withoutAbsent,
-} from './steps.real-time.js'
+} from './steps.real-time.ts'
 
 const someKey = fc.constantFrom('k', 'k', 'l', 'm')
 const limits = fc

@@ -2,7 +2,7 @@
  * The steps that compare what the stores remember of outages.
  */
 import * as fc from 'fast-check'
-import { IDS } from './player.real-time.js'
+import { IDS } from './player.real-time.ts'
 import {
   ackLast,
   back,
@@ -23,7 +23,7 @@ import {
   step,
   turnSettings,
   withoutAbsent,
-} from './steps.real-time.js'
+} from './steps.real-time.ts'
 
 const someKey = fc.constantFrom('k', 'l', 'm')
 const keyFailure = fc.record({

@@ -3,8 +3,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as fc from 'fast-check'
-import { setLimits } from './key-limit-steps.real-time.js'
-import { outage } from './outage-steps.real-time.js'
+import { setLimits } from './key-limit-steps.real-time.ts'
+import { outage } from './outage-steps.real-time.ts'
 import {
   ackLast,
   end,
@@ -17,7 +17,7 @@ import {
   settleBy,
   step,
   withoutAbsent,
-} from './steps.real-time.js'
+} from './steps.real-time.ts'
 
 const message = fc
   .record({ key: fc.constantFrom(undefined, 'k', 'k', 'l', 'm'), priority: maybe(1), delayMs: maybe(SHORT_MS) })

@@ -2,8 +2,8 @@
  * Large claims from the backlogs of few keys. Memory takes their messages one by one, and the other stores take several rounds at once.
  */
 import * as fc from 'fast-check'
-import { outage } from './outage-steps.real-time.js'
-import { ackLast, maybe, ofSteps, playClaim, playEnqueue, settleBy, step, withoutAbsent } from './steps.real-time.js'
+import { outage } from './outage-steps.real-time.ts'
+import { ackLast, maybe, ofSteps, playClaim, playEnqueue, settleBy, step, withoutAbsent } from './steps.real-time.ts'
 
 const sketch = fc
   .record({ key: fc.constantFrom(undefined, ...'kkkkklllmn'), priority: maybe(0, 0, 1, 101, 102, 255, 256) })

@@ -10,9 +10,9 @@ import {
   type NewMessage,
   type SettleCommand,
   type SharedSettings,
-} from '../../../src/contract/driver/driver.js'
-import { followUpId } from '../../../src/contract/reserved/names.js'
-import { IDS, type Player, TOPIC } from './player.real-time.js'
+} from '../../../src/contract/driver/driver.ts'
+import { followUpId } from '../../../src/contract/reserved/names.ts'
+import { IDS, type Player, TOPIC } from './player.real-time.ts'
 
 export interface Step {
   readonly text: string

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Backend } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { startEtcd } from '../servers/etcd-server.js'
-import { startPostgres } from '../servers/postgres/server.js'
-import { startRedis } from '../servers/redis-server.js'
+import { startEtcd } from '../servers/etcd-server.ts'
+import { startPostgres } from '../servers/postgres/server.ts'
+import { startRedis } from '../servers/redis-server.ts'
 
 /** Makes a new store. Each client of it is a backend, as another process would have one. */
 export interface Store {

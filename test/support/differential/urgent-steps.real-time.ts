@@ -2,7 +2,7 @@
  * Urgent messages during a newsletter: for new keys, for keys that have had their turn, and for keys that wait for it.
  */
 import * as fc from 'fast-check'
-import { IDS } from './player.real-time.js'
+import { IDS } from './player.real-time.ts'
 import {
   ackLast,
   cancel,
@@ -16,7 +16,7 @@ import {
   settleBy,
   step,
   withoutAbsent,
-} from './steps.real-time.js'
+} from './steps.real-time.ts'
 
 const CUSTOMERS = [...'klmnopqrstuv']
 const BULK = 5

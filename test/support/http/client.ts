@@ -6,8 +6,8 @@ import { connect, type Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import { type HttpOptions, type Served, serve } from 'millrace/http'
 import { onTestFinished } from 'vitest'
-import { openQueueOf } from '../../../src/engine/store/open-queue.js'
-import { gate, until } from '../wait.js'
+import { openQueueOf } from '../../../src/engine/store/open-queue.ts'
+import { gate, until } from '../wait.ts'
 
 /** A timeout that fires in no test. */
 export const NEVER_MS = 3_600_000

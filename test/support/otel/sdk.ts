@@ -8,8 +8,8 @@ import {
 } from '@opentelemetry/sdk-metrics'
 import type { ReadableSpan } from '@opentelemetry/sdk-trace'
 import { onTestFinished } from 'vitest'
-import { until } from '../wait.js'
-import { startTracing } from './tracing.js'
+import { until } from '../wait.ts'
+import { startTracing } from './tracing.ts'
 
 export const NAME = 'messaging.destination.name'
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ROOT, run } from './run.js'
+import { ROOT, run } from './run.ts'
 
 let tarball: Promise<string> | undefined
 

@@ -10,11 +10,11 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Task, Workflow } from 'millrace/workflow'
 import { onTestFinished } from 'vitest'
-import { startEtcd } from '../servers/etcd-server.js'
-import { startPostgres } from '../servers/postgres/server.js'
-import { startCluster } from '../servers/redis-cluster.js'
-import { startRedis } from '../servers/redis-server.js'
-import { startTcpProxy } from '../servers/tcp-proxy.js'
+import { startEtcd } from '../servers/etcd-server.ts'
+import { startPostgres } from '../servers/postgres/server.ts'
+import { startCluster } from '../servers/redis-cluster.ts'
+import { startRedis } from '../servers/redis-server.ts'
+import { startTcpProxy } from '../servers/tcp-proxy.ts'
 
 /** The application and the dashboard have a connection each, as two processes would. */
 export function onSqlite() {

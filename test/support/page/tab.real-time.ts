@@ -7,11 +7,11 @@ import axe from 'axe-core'
 import type { Backend } from 'millrace'
 import type { Browser, Locator, Page, Request } from 'playwright-core'
 import { afterAll, expect, onTestFinished, vi } from 'vitest'
-import { type ServeOptions, serveStore } from '../../../src/cli/serve.js'
-import { launchChromium } from '../chromium.js'
-import { HANG_MS } from '../real-time.js'
-import { ignoreStalls } from '../steady-clock.js'
-import { gate } from '../wait.js'
+import { type ServeOptions, serveStore } from '../../../src/cli/serve.ts'
+import { launchChromium } from '../chromium.ts'
+import { HANG_MS } from '../real-time.ts'
+import { ignoreStalls } from '../steady-clock.ts'
+import { gate } from '../wait.ts'
 
 export const [WIDE, NARROW] = [1280, 390]
 

@@ -1,6 +1,6 @@
 /** Proxies that record the requests and the connections of their clients, for each protocol. */
-import { RespExchange } from '../servers/resp-exchange.js'
-import { startTcpProxy } from '../servers/tcp-proxy.js'
+import { RespExchange } from '../servers/resp-exchange.ts'
+import { startTcpProxy } from '../servers/tcp-proxy.ts'
 
 export interface Meter {
   readonly port: number

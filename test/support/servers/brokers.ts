@@ -1,7 +1,7 @@
 /** The steps that the starts of all brokers share. */
 import { rm } from 'node:fs/promises'
-import { until } from '../wait.js'
-import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
+import { until } from '../wait.ts'
+import { type GuardedProcess, spawnGuarded } from './guarded-process.ts'
 
 export interface BrokerServer {
   readonly port: number

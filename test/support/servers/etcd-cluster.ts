@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
-import { until } from '../wait.js'
-import { EtcdPeerNetwork } from './etcd-peer-network.js'
-import { asksForUser, EtcdServer, peerPortOf, reserveEtcdPorts } from './etcd-server.js'
+import { until } from '../wait.ts'
+import { EtcdPeerNetwork } from './etcd-peer-network.ts'
+import { asksForUser, EtcdServer, peerPortOf, reserveEtcdPorts } from './etcd-server.ts'
 
 /** The smallest cluster that goes on without one member. */
 const SIZE = 3

@@ -1,5 +1,5 @@
 import { request } from 'node:http'
-import { HANG_MS } from '../real-time.js'
+import { HANG_MS } from '../real-time.ts'
 
 const HOST = '127.0.0.1'
 

@@ -1,7 +1,7 @@
 import { type ClientHttp2Session, connect, createServer, type ServerHttp2Session } from 'node:http2'
-import { type Answering, type Call, type Ends, passStream, passUnary, type Reply } from './etcd-proxied-call.js'
-import { reservePort } from './free-ports.js'
-import { type ReplyDrop, type ReplyDropOptions, ReplyDrops } from './reply-drops.js'
+import { type Answering, type Call, type Ends, passStream, passUnary, type Reply } from './etcd-proxied-call.ts'
+import { reservePort } from './free-ports.ts'
+import { type ReplyDrop, type ReplyDropOptions, ReplyDrops } from './reply-drops.ts'
 
 const HOST = '127.0.0.1'
 const STREAMS = ['Watch/Watch', 'Lease/LeaseKeepAlive']

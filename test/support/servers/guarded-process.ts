@@ -3,8 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import type { Readable, Writable } from 'node:stream'
-import { block } from '../real-time.js'
-import { tick } from '../wait.js'
+import { block } from '../real-time.ts'
+import { tick } from '../wait.ts'
 
 /**
  * A shell between this process and the server. It reads from a pipe of this process. When this process ends, even by

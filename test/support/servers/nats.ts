@@ -3,8 +3,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { NATS, pathOf } from '../../../scripts/programs.js'
-import { type BrokerServer, start } from './brokers.js'
-import { reservePort } from './free-ports.js'
+import { type BrokerServer, start } from './brokers.ts'
+import { reservePort } from './free-ports.ts'
 
 export interface NatsCluster extends BrokerServer {
   /** The node at index 0 has the name `node-0`, and the `port` of the cluster. `restart` of the cluster takes the nodes in turn. */

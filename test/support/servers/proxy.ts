@@ -1,13 +1,13 @@
-import type { Tap } from './proxied-connection.js'
+import type { Tap } from './proxied-connection.ts'
 import {
   type CommandFilter,
   type ReplyDrop,
   type ReplyDropOptions,
   ReplyDrops,
   type SentCommand,
-} from './reply-drops.js'
-import { nameOf, type RespCommand, RespExchange } from './resp-exchange.js'
-import { startTcpProxy, type TcpProxy } from './tcp-proxy.js'
+} from './reply-drops.ts'
+import { nameOf, type RespCommand, RespExchange } from './resp-exchange.ts'
+import { startTcpProxy, type TcpProxy } from './tcp-proxy.ts'
 
 /** A command of a client. */
 export interface SeenCommand {

@@ -3,10 +3,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { type Program, pathOf, RABBITMQ_4 } from '../../../scripts/programs.js'
-import { HANG_MS } from '../real-time.js'
-import { type BrokerServer, kill, start } from './brokers.js'
-import { reservePort } from './free-ports.js'
-import { spawnGuarded } from './guarded-process.js'
+import { HANG_MS } from '../real-time.ts'
+import { type BrokerServer, kill, start } from './brokers.ts'
+import { reservePort } from './free-ports.ts'
+import { spawnGuarded } from './guarded-process.ts'
 
 export async function startRabbitMq(program: Program): Promise<BrokerServer> {
   const script = pathOf(program)

@@ -1,6 +1,6 @@
-import { until } from '../wait.js'
-import { isReplica } from './redis-replica.js'
-import { type RedisServer, startRedis } from './redis-server.js'
+import { until } from '../wait.ts'
+import { isReplica } from './redis-replica.ts'
+import { type RedisServer, startRedis } from './redis-server.ts'
 
 const HOST = '127.0.0.1'
 const SLOTS = 16_384

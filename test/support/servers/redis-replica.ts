@@ -1,8 +1,8 @@
 /** How far a replica of Redis has come. */
 import { randomUUID } from 'node:crypto'
-import { HANG_MS } from '../real-time.js'
-import { until } from '../wait.js'
-import type { RedisServer } from './redis-server.js'
+import { HANG_MS } from '../real-time.ts'
+import { until } from '../wait.ts'
+import type { RedisServer } from './redis-server.ts'
 
 export async function isReplica(server: RedisServer): Promise<boolean> {
   const info = String(await server.command('INFO', 'replication').catch(() => ''))

@@ -1,7 +1,7 @@
 import type { RedisOptions } from 'ioredis'
-import { until } from '../wait.js'
-import { untilFollowing, withoutLag } from './redis-replica.js'
-import { type RedisServer, startRedis } from './redis-server.js'
+import { until } from '../wait.ts'
+import { untilFollowing, withoutLag } from './redis-replica.ts'
+import { type RedisServer, startRedis } from './redis-server.ts'
 
 const HOST = '127.0.0.1'
 const NAME = 'millrace'

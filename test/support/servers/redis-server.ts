@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { pathOf, REDIS } from '../../../scripts/programs.js'
-import { until } from '../wait.js'
-import { type PortReservation, reservePort } from './free-ports.js'
-import { type GuardedProcess, spawnGuarded } from './guarded-process.js'
+import { until } from '../wait.ts'
+import { type PortReservation, reservePort } from './free-ports.ts'
+import { type GuardedProcess, spawnGuarded } from './guarded-process.ts'
 
 const HOST = '127.0.0.1'
 const FROZEN_TIMEOUT_MS = 5_000

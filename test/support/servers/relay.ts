@@ -1,5 +1,5 @@
 import { connect, createServer, type Socket } from 'node:net'
-import type { Direction } from './proxied-connection.js'
+import type { Direction } from './proxied-connection.ts'
 
 const HOST = '127.0.0.1'
 

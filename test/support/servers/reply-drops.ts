@@ -1,4 +1,4 @@
-import type { RespCommand } from './resp-exchange.js'
+import type { RespCommand } from './resp-exchange.ts'
 
 export type CommandFilter = (command: RespCommand) => boolean
 

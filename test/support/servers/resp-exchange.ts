@@ -1,5 +1,5 @@
 /** Pairs the commands of one connection with the replies of the server. */
-import { RespFramer, type RespValue } from './resp.js'
+import { RespFramer, type RespValue } from './resp.ts'
 
 /** A command with its arguments. The name comes first. */
 export type RespCommand = readonly Buffer[]

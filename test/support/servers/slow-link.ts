@@ -1,6 +1,6 @@
 import { connect, createServer, type Socket } from 'node:net'
-import { pause } from '../real-time.js'
-import { reservePort } from './free-ports.js'
+import { pause } from '../real-time.ts'
+import { reservePort } from './free-ports.ts'
 
 const HOST = '127.0.0.1'
 

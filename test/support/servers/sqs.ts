@@ -2,11 +2,11 @@
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { MOTO, pathOf } from '../../../scripts/programs.js'
-import { pause } from '../real-time.js'
-import { type BrokerServer, hear, kill } from './brokers.js'
-import { reservePort } from './free-ports.js'
-import { spawnGuarded } from './guarded-process.js'
-import { startTcpProxy } from './tcp-proxy.js'
+import { pause } from '../real-time.ts'
+import { type BrokerServer, hear, kill } from './brokers.ts'
+import { reservePort } from './free-ports.ts'
+import { spawnGuarded } from './guarded-process.ts'
+import { startTcpProxy } from './tcp-proxy.ts'
 
 /** Longer than the retries of the client itself. */
 const OUTAGE_MS = 1_500

@@ -1,6 +1,6 @@
 import { connect, createServer, type Socket } from 'node:net'
-import { reservePort } from './free-ports.js'
-import { type Direction, type LineState, ProxiedConnection, type Tap } from './proxied-connection.js'
+import { reservePort } from './free-ports.ts'
+import { type Direction, type LineState, ProxiedConnection, type Tap } from './proxied-connection.ts'
 
 const HOST = '127.0.0.1'
 const BOTH: readonly Direction[] = ['requests', 'replies']

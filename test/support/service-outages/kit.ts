@@ -2,9 +2,9 @@
 import { mapPayload, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { symptomOf } from '../../../src/engine/recovery/symptoms/symptoms.js'
-import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.js'
-import { untilAborted } from '../stages/calls.js'
+import { symptomOf } from '../../../src/engine/recovery/symptoms/symptoms.ts'
+import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.ts'
+import { untilAborted } from '../stages/calls.ts'
 
 export const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]
 export const now = () => rx.asyncScheduler.now()

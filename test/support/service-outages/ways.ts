@@ -11,7 +11,7 @@ import {
   type SourceOptions,
 } from 'millrace'
 import { lastValueFrom } from 'rxjs'
-import { upTo } from '../pipelines.js'
+import { upTo } from '../pipelines.ts'
 
 export const LANES = 4
 

@@ -1,7 +1,7 @@
 import { type Delivery, run, type SinkOptions } from 'millrace'
 import type { MarbleHelpers, TestQueueOptions } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../pipelines.ts'
 
 /** A queue with `perKey`, and a service in which the calls of each key take `msOf[key]`, or else 100 ms. */
 export async function tenants(

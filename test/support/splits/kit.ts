@@ -1,6 +1,6 @@
 import { pipe, run } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
-import { quiet, stopAt } from '../pipelines.js'
+import { quiet, stopAt } from '../pipelines.ts'
 
 export const sorted = (rows: readonly number[]) => rows.toSorted((one, other) => one - other)
 

@@ -2,7 +2,7 @@
 import { type Delivery, drain, type Failure } from 'millrace'
 import type { TestQueue } from 'millrace/testing'
 import * as rx from 'rxjs'
-import { wait } from '../pipelines.js'
+import { wait } from '../pipelines.ts'
 
 /** Notes the start of each call as `payloads@frame`. The call then takes so many frames, or runs a function. */
 export function recorder(work: number | ((value) => unknown) = 0) {

@@ -1,5 +1,5 @@
 import { flatMapPayload, RetryAfter } from 'millrace'
-import { upTo, wait } from '../pipelines.js'
+import { upTo, wait } from '../pipelines.ts'
 
 /** An API that takes `limit` calls in each `perMs`. A call takes 10 ms, and a refusal none. */
 export function limitedApi(limit: number, perMs = 1_000) {

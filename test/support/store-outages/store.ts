@@ -1,6 +1,6 @@
 /** What the outage suite needs to know of a backend with a server. The other files of this folder are the suite. */
 import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
-import { type Finished, QueueRig } from '../rig.js'
+import { type Finished, QueueRig } from '../rig.ts'
 
 export interface Server {
   readonly port: number

@@ -2,7 +2,7 @@ import { AssertionError } from 'node:assert'
 import { scrypt } from 'node:crypto'
 import { type CrashFinding, type CrashSweep, crashSweep } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { DAY, fakes, pay, type Shop } from './shop.js'
+import { DAY, fakes, pay, type Shop } from './shop.ts'
 
 type Sweep = CrashSweep<Shop, unknown, unknown>
 

@@ -3,12 +3,12 @@ import { deserialize, serialize } from 'node:v8'
 import { crashSweep } from 'millrace/testing'
 import type { Run } from 'millrace/workflow'
 import { describe, expect, it, vi } from 'vitest'
-import { DAY, fakes, pay, type Shop } from './shop.js'
+import { DAY, fakes, pay, type Shop } from './shop.ts'
 
 describe('crashSweep passes', () => {
   it('the onboarding example, with fresh fakes in each case', async () => {
     vi.spyOn(console, 'log').mockImplementation(() => {})
-    const { onboardWith } = await import('../../../examples/20-onboarding.js')
+    const { onboardWith } = await import('../../../examples/20-onboarding.ts')
     const results = new Map<string, string>()
 
     const { cases } = await crashSweep({

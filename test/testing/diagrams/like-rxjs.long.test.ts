@@ -4,8 +4,8 @@ import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { expect, it } from 'vitest'
-import { scaled } from '../../support/scale.js'
-import { anyTime, changesOf, diagramOf, expectToDiffer, type Mark } from './timelines.js'
+import { scaled } from '../../support/scale.ts'
+import { anyTime, changesOf, diagramOf, expectToDiffer, type Mark } from './timelines.ts'
 
 type Helpers = Pick<MarbleHelpers, 'cold' | 'hot' | 'expectObservable'>
 type Letters = rx.Observable<string>

@@ -4,8 +4,8 @@ import { type Delivery, mergeMap, pipe, retryLater } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { map, timer } from 'rxjs'
 import { expect, it } from 'vitest'
-import { scaled } from '../../support/scale.js'
-import { anyTime, changesOf, diagramOf, expectToDiffer, HOUR, type Mark, MINUTE } from './timelines.js'
+import { scaled } from '../../support/scale.ts'
+import { anyTime, changesOf, diagramOf, expectToDiffer, HOUR, type Mark, MINUTE } from './timelines.ts'
 
 const IDS = ['a', 'b', 'c']
 const ENDS = ['acks', 'requeues', 'released', 'dead'] as const

@@ -1,4 +1,4 @@
 import { it } from 'node:test'
-import { register } from './tests.js'
+import { register } from './tests.ts'
 
 register(it)

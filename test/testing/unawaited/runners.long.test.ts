@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { register } from './tests.js'
+import { register } from './tests.ts'
 
 const FOR_VITEST = fileURLToPath(new URL('./vitest.ts', import.meta.url))
 const FOR_NODE = fileURLToPath(new URL('./node-test.ts', import.meta.url))

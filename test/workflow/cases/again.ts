@@ -1,7 +1,7 @@
 /** Starts with `delayMs`, and with `ifExists: 'again'`. */
 import type { Run, RunLimits } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all, type Case, DAY, until, untilQueued, untilStep } from '../../support/workflow/world.js'
+import { all, type Case, DAY, until, untilQueued, untilStep } from '../../support/workflow/world.ts'
 
 const AGAIN = { id: 'r', ifExists: 'again' } as const
 

@@ -1,7 +1,7 @@
 import { RetryAfter } from 'millrace'
 import { type DoContext, NonRetryableError, type Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { aborted, type Case, DAY, range, until, untilStep, wait } from '../../support/workflow/world.js'
+import { aborted, type Case, DAY, range, until, untilStep, wait } from '../../support/workflow/world.ts'
 
 export const closures: Record<string, Case> = {
   async 'each closure runs once in a chain with a message, a sleep and a large result'({ play, twice, note, log }) {

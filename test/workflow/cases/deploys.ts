@@ -1,6 +1,6 @@
 import type { Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { type Case, until, untilStep, type World, wait } from '../../support/workflow/world.js'
+import { type Case, until, untilStep, type World, wait } from '../../support/workflow/world.ts'
 
 /** Leaves the run `r` blocked: the new code has renamed its first step. */
 async function afterRename({ task, noting, flow, deploy }: World) {

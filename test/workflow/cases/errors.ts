@@ -1,7 +1,7 @@
 import { deserialize, serialize } from 'node:v8'
 import type { Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { type Case, until, wait } from '../../support/workflow/world.js'
+import { type Case, until, wait } from '../../support/workflow/world.ts'
 
 const CARD = { name: 'CardError', code: 'card_declined', message: 'no funds' }
 const decline = () => Promise.reject(Object.assign(new Error(), CARD))

@@ -2,7 +2,7 @@
 import type { Backend, Delivery } from 'millrace'
 import type { Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { aborted, type Case, until } from '../../support/workflow/world.js'
+import { aborted, type Case, until } from '../../support/workflow/world.ts'
 
 const RESETS = { advanceResetsAttempts: true }
 let sessions = 0

@@ -1,7 +1,7 @@
 import { Outage, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all, type Case, DAY, until } from '../../support/workflow/world.js'
+import { all, type Case, DAY, until } from '../../support/workflow/world.ts'
 
 export const operating: Record<string, Case> = {
   'another process pauses a workflow with limits, and resumes it': async (world) => {

@@ -1,7 +1,7 @@
 /** A limit holds for a run that waits for a child run. */
 import type { RunLimits, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { type Case, range } from '../../support/workflow/world.js'
+import { type Case, range } from '../../support/workflow/world.ts'
 
 const perKey = { concurrency: 1 }
 

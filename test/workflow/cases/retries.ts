@@ -1,6 +1,6 @@
 import type { DoContext, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all, type Case } from '../../support/workflow/world.js'
+import { all, type Case } from '../../support/workflow/world.ts'
 
 const ONCE = { maxDeliveries: 1 }
 

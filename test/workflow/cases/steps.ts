@@ -1,7 +1,7 @@
 import type { Delivery } from 'millrace'
 import { StepError, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { aborted, all, type Case, range, until, wait } from '../../support/workflow/world.js'
+import { aborted, all, type Case, range, until, wait } from '../../support/workflow/world.ts'
 
 export const steps: Record<string, Case> = {
   async 'results pass through a diamond'({ task, twice, play }) {

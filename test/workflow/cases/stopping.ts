@@ -1,6 +1,6 @@
 import { type Run, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { aborted, type Case, range, until, wait } from '../../support/workflow/world.js'
+import { aborted, type Case, range, until, wait } from '../../support/workflow/world.ts'
 
 export const stopping: Record<string, Case> = {
   async 'a failure stops the other branch, and then undoes in reverse'({ noting, failing, hanging, task, play, log }) {

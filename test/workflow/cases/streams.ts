@@ -1,8 +1,8 @@
 import { type DoContext, type RunEvent, Workflow } from 'millrace/workflow'
 import { firstValueFrom, toArray } from 'rxjs'
 import { expect } from 'vitest'
-import { gate } from '../../support/wait.js'
-import { all, type Case, untilStep } from '../../support/workflow/world.js'
+import { gate } from '../../support/wait.ts'
+import { all, type Case, untilStep } from '../../support/workflow/world.ts'
 
 const brief = ({ number: _, at: __, ...details }: RunEvent) => Object.values(details).join(' ')
 

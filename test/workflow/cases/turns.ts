@@ -1,7 +1,7 @@
 /** Limits, keys and priorities of runs. */
 import { type Run, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all, type Case, DAY, range, until, untilQueued, untilStep, wait } from '../../support/workflow/world.js'
+import { all, type Case, DAY, range, until, untilQueued, untilStep, wait } from '../../support/workflow/world.ts'
 
 const NO_TICKETS = { queued: 0, placed: 0 }
 const ONE_FOR_EACH_KEY = { perKey: { concurrency: 1 } }

@@ -1,6 +1,6 @@
 import type { Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { type Case, range, until, untilStep } from '../../support/workflow/world.js'
+import { type Case, range, until, untilStep } from '../../support/workflow/world.ts'
 
 export const values: Record<string, Case> = {
   async 'a run gets the value that it waits for, and only the first'({ play }) {

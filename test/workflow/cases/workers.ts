@@ -2,8 +2,8 @@
 import { LeaseLostError } from 'millrace'
 import { type DoContext, type Run, Workflow } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { gate } from '../../support/wait.js'
-import { aborted, type Case, DAY, range, until, untilStep, viewOf, wait } from '../../support/workflow/world.js'
+import { gate } from '../../support/wait.ts'
+import { aborted, type Case, DAY, range, until, untilStep, viewOf, wait } from '../../support/workflow/world.ts'
 
 export const workers: Record<string, Case> = {
   async 'with one lane, another run ends during a backoff'({ flow, deploy }) {

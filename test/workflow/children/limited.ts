@@ -4,7 +4,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { NonRetryableError, type Run, Workflow } from 'millrace/workflow'
-import { openApp } from './app.js'
+import { openApp } from './app.ts'
 
 export type Kind = 'plain' | 'restarts' | 'fails' | 'parent'
 

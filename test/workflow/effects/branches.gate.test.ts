@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
-import { bundled } from '../../support/bundled.js'
-import { inVirtualTime } from '../../support/workflow/world.js'
+import { bundled } from '../../support/bundled.ts'
+import { inVirtualTime } from '../../support/workflow/world.ts'
 
 const program = await bundled(new URL('../children/branches.ts', import.meta.url))
 

@@ -1,7 +1,7 @@
 /** `run.changed` binds a run to one version of its function. */
 import type { Run } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.js'
+import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.ts'
 
 const VERSIONS = {
   old: () => 'old',

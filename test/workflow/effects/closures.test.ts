@@ -2,8 +2,8 @@
 
 import type { DoContext, Run } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { asyncContext } from '../../support/async-context.js'
-import { aborted, inVirtualTime, untilStep, wait } from '../../support/workflow/world.js'
+import { asyncContext } from '../../support/async-context.ts'
+import { aborted, inVirtualTime, untilStep, wait } from '../../support/workflow/world.ts'
 
 it('a closure runs in the context of its call, in each attempt and after a replay, and passes none on', () =>
   inVirtualTime(async ({ flow, deploy, log }) => {

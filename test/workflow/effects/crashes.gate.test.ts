@@ -1,7 +1,7 @@
 /** A crash delays a run. The crash fails no healthy run, and costs no undo. */
 import { type Run, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { DAY, inVirtualTime, range, until, untilStep, viewOf, type World, wait } from '../../support/workflow/world.js'
+import { DAY, inVirtualTime, range, until, untilStep, viewOf, type World, wait } from '../../support/workflow/world.ts'
 
 const LEASE_MS = 1_000
 const HOUR = 3_600_000

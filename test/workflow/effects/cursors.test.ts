@@ -2,7 +2,7 @@
 import type { Delivery } from 'millrace'
 import type { Run, StepOptions, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { inVirtualTime, range, type World } from '../../support/workflow/world.js'
+import { inVirtualTime, range, type World } from '../../support/workflow/world.ts'
 
 interface Export {
   readonly options?: StepOptions

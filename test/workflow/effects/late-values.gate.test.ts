@@ -1,8 +1,8 @@
 /** A wait says what happens to a value that comes after its timeout. */
 import type { Run, WaitForOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { messageForRun, sentIds } from '../../../src/workflow/stored/record.js'
-import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.js'
+import { messageForRun, sentIds } from '../../../src/workflow/stored/record.ts'
+import { inVirtualTime, untilStep, type World, wait } from '../../support/workflow/world.ts'
 
 type Rule = WaitForOptions['whenLate']
 

@@ -1,7 +1,7 @@
 /** A retry repeats no step that has succeeded, and gives no result to another call. */
 import { NonRetryableError } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { collecting, REFUSED, retried } from './retrying.js'
+import { collecting, REFUSED, retried } from './retrying.ts'
 
 describe('a retry', () => {
   it.each([

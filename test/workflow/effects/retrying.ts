@@ -1,7 +1,7 @@
 /** Plays a run that fails and is retried, and notes its effects. */
 import { type DoContext, NonRetryableError, type Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { inVirtualTime, type World, wait } from '../../support/workflow/world.js'
+import { inVirtualTime, type World, wait } from '../../support/workflow/world.ts'
 
 type Effect = (name: string, ms?: number) => (context: Pick<DoContext, 'id'>) => Promise<string>
 

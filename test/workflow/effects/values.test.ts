@@ -1,7 +1,7 @@
 /** A value is used, or a warning and the status report it. */
 import type { Run, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { inVirtualTime, range, untilStep, wait } from '../../support/workflow/world.js'
+import { inVirtualTime, range, untilStep, wait } from '../../support/workflow/world.ts'
 
 type Outside = (flow: Workflow, withoutWorker: (work: () => Promise<unknown>) => Promise<void>) => Promise<unknown>
 

@@ -2,10 +2,10 @@ import type { Backend } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { type RunFilter, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { onRecords } from '../../../src/diagnosis/open.js'
-import { CLEANUPS, messageForRun } from '../../../src/workflow/stored/record.js'
-import { STORES } from '../../support/differential/stores.js'
-import { all, on, range, until, viewOf } from '../../support/workflow/world.js'
+import { onRecords } from '../../../src/diagnosis/open.ts'
+import { CLEANUPS, messageForRun } from '../../../src/workflow/stored/record.ts'
+import { STORES } from '../../support/differential/stores.ts'
+import { all, on, range, until, viewOf } from '../../support/workflow/world.ts'
 
 const KILOBYTE = 'x'.repeat(1_000)
 

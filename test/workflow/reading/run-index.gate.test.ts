@@ -1,13 +1,13 @@
 import type { Backend } from 'millrace'
 import { type Run, type RunFilter, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import { onRecords } from '../../../src/diagnosis/open.js'
-import { updateEntry } from '../../../src/workflow/listing/run-index.js'
-import { FOR_EVER_MS } from '../../../src/workflow/records.js'
-import { firstRecord, type RunRecord } from '../../../src/workflow/stored/record.js'
-import { STORES } from '../../support/differential/stores.js'
-import { lacking } from '../../support/lacking.js'
-import { all, DAY, inVirtualTime, range, viewOf, wait } from '../../support/workflow/world.js'
+import { onRecords } from '../../../src/diagnosis/open.ts'
+import { updateEntry } from '../../../src/workflow/listing/run-index.ts'
+import { FOR_EVER_MS } from '../../../src/workflow/records.ts'
+import { firstRecord, type RunRecord } from '../../../src/workflow/stored/record.ts'
+import { STORES } from '../../support/differential/stores.ts'
+import { lacking } from '../../support/lacking.ts'
+import { all, DAY, inVirtualTime, range, viewOf, wait } from '../../support/workflow/world.ts'
 
 async function byKind(run: Run, kind: string): Promise<void> {
   if (kind === 'fail') throw new Error('broken')

@@ -3,8 +3,8 @@ import { dashboard, runEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { type Run, type RunEvent, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../support/fake-clock.js'
-import { all, counted, inVirtualTime, on, range, viewOf, wait } from '../../support/workflow/world.js'
+import { onFakeClock, pass } from '../../support/fake-clock.ts'
+import { all, counted, inVirtualTime, on, range, viewOf, wait } from '../../support/workflow/world.ts'
 
 async function talkAndWait(run: Run, values: readonly unknown[]): Promise<void> {
   for (const value of values) await run.do('talk', ({ emit }) => emit(value))

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { DAY, HOUR, inVirtualTime, range, START, World, wait } from './world.js'
+import { DAY, HOUR, inVirtualTime, range, START, World, wait } from './world.ts'
 
 const HOURLY = { cron: '0 * * * *', missed: 'all' } as const
 const at = (hours: number) => START + hours * HOUR

@@ -1,7 +1,7 @@
 import type { Backend } from 'millrace'
 import { faultyBackend } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { inVirtualTime, range, START, World, wait } from './world.js'
+import { inVirtualTime, range, START, World, wait } from './world.ts'
 
 const EACH_SECOND = { everyMs: 1_000, missed: 'all' } as const
 const LEASE = { leaseMs: 300 }

@@ -1,7 +1,7 @@
 /** A worker says so if its store has lost the schedules. */
 import { expect, it } from 'vitest'
-import { onDriver } from '../../../src/diagnosis/open.js'
-import { inVirtualTime, MINUTE, World, wait } from './world.js'
+import { onDriver } from '../../../src/diagnosis/open.ts'
+import { inVirtualTime, MINUTE, World, wait } from './world.ts'
 
 const DAILY = { cron: '0 12 * * *' }
 

@@ -3,7 +3,7 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { World } from './world.js'
+import { World } from './world.ts'
 
 const DAILY = { cron: '@daily' }
 

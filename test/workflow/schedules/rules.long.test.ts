@@ -2,7 +2,7 @@ import { type Backend, Queue, QueueFullError, Topic } from 'millrace'
 import { faultyBackend } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { DAY, HOUR, ignoreClose, inVirtualTime, MINUTE, range, START, World, wait } from './world.js'
+import { DAY, HOUR, ignoreClose, inVirtualTime, MINUTE, range, START, World, wait } from './world.ts'
 
 const HOURLY = { cron: '0 * * * *' }
 const hours = (first: number, last = first) => ({ firstAt: START + first * HOUR, lastAt: START + last * HOUR })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { Timetable } from '../../../src/workflow/schedules/timetable.js'
-import { DAY, HOUR, inVirtualTime, MINUTE, wait } from './world.js'
+import { Timetable } from '../../../src/workflow/schedules/timetable.ts'
+import { DAY, HOUR, inVirtualTime, MINUTE, wait } from './world.ts'
 
 const iso = (instant: number) => new Date(instant).toISOString().replace(/(:00)?\.000Z$/, '')
 

@@ -1,6 +1,6 @@
 import { Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { HOUR, ignoreClose, inVirtualTime, wait } from './world.js'
+import { HOUR, ignoreClose, inVirtualTime, wait } from './world.ts'
 
 const HOURLY = { cron: '0 * * * *' }
 

@@ -1,10 +1,10 @@
 /** Counts the acked messages that have gone into an RxJS operator and have not come out, as under `autoAck` in a `delay`. */
 
-import { AckedBuffer } from '../../claim/acked-buffer.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { SettledWork } from '../../claim/settled-work.js'
-import type { Deliveries } from '../../delivery/delivery.js'
-import type { Box } from './box.js'
+import { AckedBuffer } from '../../claim/acked-buffer.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { SettledWork } from '../../claim/settled-work.ts'
+import type { Deliveries } from '../../delivery/delivery.ts'
+import type { Box } from './box.ts'
 
 export class AckedCounts {
   /** The first message that leaves decides: as its delivery, or as another value, such as the result of `map`. */

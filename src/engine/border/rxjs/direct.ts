@@ -5,9 +5,9 @@
  * done, and so gets the error. An operator that Millrace cannot see, as after `rx.merge` or a Subject, gets the completion, because at
  * an error it would drop its buffer, or retry.
  */
-import { asOrdinaryEnd } from '../../async/ordinary-ends.js'
-import type { Scope } from '../../source/scope.js'
-import { joined, type Link } from './links.js'
+import { asOrdinaryEnd } from '../../async/ordinary-ends.ts'
+import type { Scope } from '../../source/scope.ts'
+import { joined, type Link } from './links.ts'
 
 export const directSubscribers = new WeakSet<Link>()
 

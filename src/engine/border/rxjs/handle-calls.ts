@@ -4,7 +4,7 @@
  * `switchMap` does that. The cancelled message goes back to its queue, comes again, and cancels the next message, for ever. So
  * from the first such switch on, the source offers one message at a time.
  */
-import type { Reporter } from '../../observe/reporter.js'
+import type { Reporter } from '../../observe/reporter.ts'
 
 export class HandleCalls {
   running = 0

@@ -1,7 +1,7 @@
 /** Finds what the operators of one box wait for: a promise, an inner Observable or anything else that a value has begun. */
 import type { Subscription } from 'rxjs'
-import { finalizersOf, joined, type Link, mayKeepValues } from './links.js'
-import { fed, isWait, markFed, markWired } from './wiring.js'
+import { finalizersOf, joined, type Link, mayKeepValues } from './links.ts'
+import { fed, isWait, markFed, markWired } from './wiring.ts'
 
 export class Inside {
   /** The last subscriber before each `share` and each user's operator. A search from the output does not get there. */

@@ -5,9 +5,9 @@
  * this throttle lets the sources together claim as many messages as there are lanes. Each may claim one more whenever all its
  * messages have begun. Otherwise a busy source would starve the others.
  */
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { Outlet } from '../../source/border.js'
-import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { Outlet } from '../../source/border.ts'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.ts'
 
 /** The counts of all sources before one outlet. */
 interface Pool {

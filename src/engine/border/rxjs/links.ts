@@ -3,7 +3,7 @@
  * fields: `destination`, `_finalizers` and `_complete`. It changes none.
  */
 import type { Subscriber, Subscription } from 'rxjs'
-import { isSubscriber } from '../../async/subscriber.js'
+import { isSubscriber } from '../../async/subscriber.ts'
 
 export type Link = Subscriber<unknown>
 

@@ -3,11 +3,11 @@
  * operator that has it ends.
  */
 
-import type { Reader } from '../../async/reader.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { Deliveries } from '../../delivery/delivery.js'
-import type { Box } from './box.js'
-import type { Offers } from './offers.js'
+import type { Reader } from '../../async/reader.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { Deliveries } from '../../delivery/delivery.ts'
+import type { Box } from './box.ts'
+import type { Offers } from './offers.ts'
 
 /** The `Offers` that has made an offer, whatever the type of its values. */
 type Maker = Omit<Offers<unknown>, keyof Reader<unknown>>

@@ -10,11 +10,11 @@
  */
 
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
-import { captureContext } from '../../../contract/runtime/background.js'
-import type { BaseFlow } from '../flow.js'
-import { Ambient } from './ambient.js'
-import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.js'
-import { Output, subscribing } from './subscribing.js'
+import { captureContext } from '../../../contract/runtime/background.ts'
+import type { BaseFlow } from '../flow.ts'
+import { Ambient } from './ambient.ts'
+import { chainOf, finalizersOf, joined, type Link, newestLeafOf } from './links.ts'
+import { Output, subscribing } from './subscribing.ts'
 
 interface Candidate {
   readonly flow: BaseFlow<unknown>

@@ -4,18 +4,18 @@
  */
 
 import { isObservable, Subscriber, Subscription } from 'rxjs'
-import { Channel } from '../../async/channel.js'
-import type { Reader, Result } from '../../async/reader.js'
-import { deliveriesOf, refuseOtherCopy } from '../../delivery/delivery.js'
-import type { Outlet } from '../../source/border.js'
-import { releaseNewestFirst } from '../../source/inbox.js'
-import type { Scope } from '../../source/scope.js'
-import type { Box } from './box.js'
-import { beginOffers } from './offer.js'
-import { warnIfTooLate } from './offers.js'
-import { unsubscribeIn } from './strays.js'
-import { openSection } from './subscribing.js'
-import { Unread } from './unread.js'
+import { Channel } from '../../async/channel.ts'
+import type { Reader, Result } from '../../async/reader.ts'
+import { deliveriesOf, refuseOtherCopy } from '../../delivery/delivery.ts'
+import type { Outlet } from '../../source/border.ts'
+import { releaseNewestFirst } from '../../source/inbox.ts'
+import type { Scope } from '../../source/scope.ts'
+import type { Box } from './box.ts'
+import { beginOffers } from './offer.ts'
+import { warnIfTooLate } from './offers.ts'
+import { unsubscribeIn } from './strays.ts'
+import { openSection } from './subscribing.ts'
+import { Unread } from './unread.ts'
 
 export class PushedReader<T> implements Reader<T> {
   readonly #reading = new Subscription()

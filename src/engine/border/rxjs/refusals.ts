@@ -1,7 +1,7 @@
 /** Ends a chain that subscribes again and again to a flow that is closed for good. */
-import type { Clock } from '../../../contract/runtime/clock.js'
-import type { Scope, ScopeOptions } from '../../source/scope.js'
-import { chainOf, type Link } from './links.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
+import type { Scope, ScopeOptions } from '../../source/scope.ts'
+import { chainOf, type Link } from './links.ts'
 
 /** How often one chain may subscribe to a closed flow. */
 const MAX_REPEATS = 3

@@ -8,16 +8,16 @@
 
 import { isAbortError } from 'abort-controller-x'
 import type { Subscription } from 'rxjs'
-import { CancelledError } from '../../../contract/errors/errors.js'
-import type { Deliveries } from '../../delivery/delivery.js'
-import type { Outlet, Verdict } from '../../source/border.js'
-import type { Scope } from '../../source/scope.js'
-import { Tail, warnOfCut } from '../../source/tail.js'
-import type { Box } from './box.js'
-import type { Link } from './links.js'
-import { type Offer, offersIn } from './offer.js'
-import { adoptStrays } from './strays.js'
-import { letComplete, markWired } from './wiring.js'
+import { CancelledError } from '../../../contract/errors/errors.ts'
+import type { Deliveries } from '../../delivery/delivery.ts'
+import type { Outlet, Verdict } from '../../source/border.ts'
+import type { Scope } from '../../source/scope.ts'
+import { Tail, warnOfCut } from '../../source/tail.ts'
+import type { Box } from './box.ts'
+import type { Link } from './links.ts'
+import { type Offer, offersIn } from './offer.ts'
+import { adoptStrays } from './strays.ts'
+import { letComplete, markWired } from './wiring.ts'
 
 /** The steps, the loop or the sink of Millrace downstream of a section. */
 export interface SectionReader {

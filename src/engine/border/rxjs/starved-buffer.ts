@@ -3,9 +3,9 @@
  * the source does not send more.
  */
 
-import { PipelineError } from '../../../contract/errors/errors.js'
-import type { Timer } from '../../../contract/runtime/clock.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
+import { PipelineError } from '../../../contract/errors/errors.ts'
+import type { Timer } from '../../../contract/runtime/clock.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
 
 const STARVED =
   'an RxJS operator has dropped a delivery, or waits for more than its source will send, as bufferCount and toArray do. ' +

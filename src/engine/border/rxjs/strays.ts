@@ -4,10 +4,10 @@
  * A stray looks like an independent pipeline until the sink's unsubscribe reaches it. That is too late for a drain, so a stop warns.
  * But the sink still waits until the stray has no claim left.
  */
-import type { Reader } from '../../async/reader.js'
-import { onAbort } from '../../async/signals.js'
-import type { Scope, ScopeOptions } from '../../source/scope.js'
-import { Ambient } from './ambient.js'
+import type { Reader } from '../../async/reader.ts'
+import { onAbort } from '../../async/signals.ts'
+import type { Scope, ScopeOptions } from '../../source/scope.ts'
+import { Ambient } from './ambient.ts'
 
 interface Leaving {
   readonly scope: Scope

@@ -4,11 +4,11 @@
  *
  * A request cannot be taken back, so this is also the throttle that keeps the source from claiming them again.
  */
-import { Fifo } from '../../async/fifo.js'
-import type { ClaimContext } from '../../claim/context.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { releaseNewestFirst } from '../../source/inbox.js'
-import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.js'
+import { Fifo } from '../../async/fifo.ts'
+import type { ClaimContext } from '../../claim/context.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { releaseNewestFirst } from '../../source/inbox.ts'
+import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.ts'
 
 export class Surplus<T> implements ClaimThrottle {
   readonly values = new Fifo<T>()

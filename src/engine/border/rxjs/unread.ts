@@ -2,7 +2,7 @@
  * Decides when a slow loop holds a handler back. Only results count. The values of a merged `Subject` or the empty
  * arrays of `bufferTime` would come anyway, and would starve the handler.
  */
-import { Fifo } from '../../async/fifo.js'
+import { Fifo } from '../../async/fifo.ts'
 
 type Kind = 'delivery' | 'result' | 'other'
 

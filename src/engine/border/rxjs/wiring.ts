@@ -4,8 +4,8 @@
  * later subscriber belongs to a value, as the promise in `concatMap(save)` does.
  */
 import type { Subscription } from 'rxjs'
-import { isSubscriber } from '../../async/subscriber.js'
-import { chainOf, finalizersOf, inputsOf, isOpen, joined, type Link, treeOf } from './links.js'
+import { isSubscriber } from '../../async/subscriber.ts'
+import { chainOf, finalizersOf, inputsOf, isOpen, joined, type Link, treeOf } from './links.ts'
 
 const wired = new WeakSet<object>()
 /** The subscribers that a flow feeds. They complete by themselves at a stop. */

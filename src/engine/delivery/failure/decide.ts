@@ -7,16 +7,16 @@
  * its requester gets the error.
  */
 
-import type { Backoff } from '../../../contract/api/handler.js'
-import type { ForwardTarget } from '../../../contract/api/queue.js'
-import { CancelledError, InvalidOptionError, MessageCancelledError } from '../../../contract/errors/errors.js'
-import { isRequest } from '../../../contract/reserved/names.js'
-import { isolate } from '../../../contract/runtime/background.js'
-import { BRIEF, NonRetryableError } from '../../../contract/settings/retries.js'
-import { fitBackoff, getsNoRetry, retriesOfClaim } from '../../claim/attempts.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery } from '../delivery.js'
-import type { Decision } from './policies.js'
+import type { Backoff } from '../../../contract/api/handler.ts'
+import type { ForwardTarget } from '../../../contract/api/queue.ts'
+import { CancelledError, InvalidOptionError, MessageCancelledError } from '../../../contract/errors/errors.ts'
+import { isRequest } from '../../../contract/reserved/names.ts'
+import { isolate } from '../../../contract/runtime/background.ts'
+import { BRIEF, NonRetryableError } from '../../../contract/settings/retries.ts'
+import { fitBackoff, getsNoRetry, retriesOfClaim } from '../../claim/attempts.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery } from '../delivery.ts'
+import type { Decision } from './policies.ts'
 
 /**
  * Asks the failure policies what happens to a failed delivery. `run` counts the handler's calls under this claim.

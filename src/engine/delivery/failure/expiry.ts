@@ -3,15 +3,15 @@
  * hear of it. Only a message that is due in time, and then finds no worker, expires in its store.
  */
 
-import type { NewOutage } from '../../../contract/driver/stored-outages.js'
-import { reasonOfExpiry, type WhenExpired } from '../../../contract/settings/expiry.js'
-import { retryMsLeft } from '../../claim/attempts.js'
-import { withPlace } from '../../claim/place.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import { describeReason } from '../../observe/causes/describe.js'
-import type { AnyDelivery } from '../delivery.js'
-import { queueForAll, queueForExhausted } from './decide.js'
-import { type Decision, isOutage } from './policies.js'
+import type { NewOutage } from '../../../contract/driver/stored-outages.ts'
+import { reasonOfExpiry, type WhenExpired } from '../../../contract/settings/expiry.ts'
+import { retryMsLeft } from '../../claim/attempts.ts'
+import { withPlace } from '../../claim/place.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import { describeReason } from '../../observe/causes/describe.ts'
+import type { AnyDelivery } from '../delivery.ts'
+import { queueForAll, queueForExhausted } from './decide.ts'
+import { type Decision, isOutage } from './policies.ts'
 
 /** The fields of a mark that its store needs to expire the message. `error` is absent if the message has had no call. */
 export function notesForExpiry(delivery: AnyDelivery, error?: string): Pick<NewOutage, 'error' | 'awaitsWorker'> {

@@ -1,10 +1,10 @@
 /** Tells the watchers and the `failed` event of a failure, and of what happens next. */
-import type { Failure } from '../../../contract/monitoring/events.js'
-import { isRequest, wantsReport } from '../../../contract/reserved/names.js'
-import { placeOf } from '../../claim/place.js'
-import type { AnyDelivery } from '../delivery.js'
-import { isLastAttempt } from './decide.js'
-import { type Decision, isOutage } from './policies.js'
+import type { Failure } from '../../../contract/monitoring/events.ts'
+import { isRequest, wantsReport } from '../../../contract/reserved/names.ts'
+import { placeOf } from '../../claim/place.ts'
+import type { AnyDelivery } from '../delivery.ts'
+import { isLastAttempt } from './decide.ts'
+import { type Decision, isOutage } from './policies.ts'
 
 type Call = Pick<Failure, 'batchSize'>
 

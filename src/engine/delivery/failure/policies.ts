@@ -2,16 +2,16 @@
  * The failure policies that operators add to a delivery, and the decisions that follow from them. `decide.ts` asks the policies.
  */
 
-import type { Delivery } from '../../../contract/api/delivery.js'
-import type { Backoff, RetryOptions } from '../../../contract/api/handler.js'
-import type { ForwardTarget } from '../../../contract/api/queue.js'
-import type { NewOutage } from '../../../contract/driver/stored-outages.js'
-import type { Command } from '../../claim/commands.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { Outages } from '../../recovery/outages/outages.js'
-import type { Service } from '../../recovery/outages/service.js'
-import type { StepOutages } from '../../recovery/outages/step-outages.js'
-import type { AnyDelivery } from '../delivery.js'
+import type { Delivery } from '../../../contract/api/delivery.ts'
+import type { Backoff, RetryOptions } from '../../../contract/api/handler.ts'
+import type { ForwardTarget } from '../../../contract/api/queue.ts'
+import type { NewOutage } from '../../../contract/driver/stored-outages.ts'
+import type { Command } from '../../claim/commands.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { Outages } from '../../recovery/outages/outages.ts'
+import type { Service } from '../../recovery/outages/service.ts'
+import type { StepOutages } from '../../recovery/outages/step-outages.ts'
+import type { AnyDelivery } from '../delivery.ts'
 
 export interface DeadLetterRule {
   readonly when: (error: unknown, delivery: Delivery<unknown>) => boolean | PromiseLike<boolean>

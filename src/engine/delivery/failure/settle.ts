@@ -1,17 +1,17 @@
 /** Carries a decision of `decide.ts` out: requeues the message, releases it, or makes it a dead letter. */
-import type { RequeueOptions, Settlement } from '../../../contract/api/delivery.js'
-import type { ForwardTarget } from '../../../contract/api/queue.js'
-import { wantsReport } from '../../../contract/reserved/names.js'
-import { BRIEF } from '../../../contract/settings/retries.js'
-import { outlastCodecOutage } from '../../claim/ack-with.js'
-import { type Command, RELEASE } from '../../claim/commands.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { PartClaim, type PartEnd, type Verdict } from '../../claim/part-claim.js'
-import { failedPartOf, withPlace } from '../../claim/place.js'
-import { failureBy } from '../../claim/report.js'
-import { type Death, moveCommand } from '../../letters/forward.js'
-import { describeReason, topOfStack } from '../../observe/causes/describe.js'
-import type { AnyDelivery } from '../delivery.js'
+import type { RequeueOptions, Settlement } from '../../../contract/api/delivery.ts'
+import type { ForwardTarget } from '../../../contract/api/queue.ts'
+import { wantsReport } from '../../../contract/reserved/names.ts'
+import { BRIEF } from '../../../contract/settings/retries.ts'
+import { outlastCodecOutage } from '../../claim/ack-with.ts'
+import { type Command, RELEASE } from '../../claim/commands.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { PartClaim, type PartEnd, type Verdict } from '../../claim/part-claim.ts'
+import { failedPartOf, withPlace } from '../../claim/place.ts'
+import { failureBy } from '../../claim/report.ts'
+import { type Death, moveCommand } from '../../letters/forward.ts'
+import { describeReason, topOfStack } from '../../observe/causes/describe.ts'
+import type { AnyDelivery } from '../delivery.ts'
 import {
   backoffAfter,
   decide,
@@ -21,10 +21,10 @@ import {
   queueForExhausted,
   queueForFinal,
   requeueDelayMs,
-} from './decide.js'
-import { endIfExpiring } from './expiry.js'
-import { beginReport, report } from './failed-event.js'
-import { type Decision, isOutage, type OutageDelay, type Policies } from './policies.js'
+} from './decide.ts'
+import { endIfExpiring } from './expiry.ts'
+import { beginReport, report } from './failed-event.ts'
+import { type Decision, isOutage, type OutageDelay, type Policies } from './policies.ts'
 
 export type Settle = (delivery: AnyDelivery) => Promise<unknown>
 

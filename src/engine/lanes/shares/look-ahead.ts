@@ -5,10 +5,10 @@
  * has: the split pauses while that many of its parts wait, and the other splits go on.
  */
 
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery } from '../../delivery/delivery.js'
-import { hasFewAttempts } from '../../source/prefetch-obstacle.js'
-import type { SplitTurns } from '../../source/split-turns.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery } from '../../delivery/delivery.ts'
+import { hasFewAttempts } from '../../source/prefetch-obstacle.ts'
+import type { SplitTurns } from '../../source/split-turns.ts'
 
 export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
 

@@ -2,14 +2,14 @@
  * Lets the lanes of a stage or a handler read from a `KeyGate`. Each pending `next()` is a free lane.
  */
 
-import { Channel } from '../../async/channel.js'
-import { type Reader, type Result, stopAndRelease } from '../../async/reader.js'
-import type { BaseFlow } from '../../border/flow.js'
-import type { Deliveries } from '../../delivery/delivery.js'
-import type { Scope } from '../../source/scope.js'
-import type { LaneWorker } from '../dispatcher.js'
-import type { LanePlan, LanePool } from '../lane-pool.js'
-import { KEYS_AT_ONCE, KeyGate } from './key-gate.js'
+import { Channel } from '../../async/channel.ts'
+import { type Reader, type Result, stopAndRelease } from '../../async/reader.ts'
+import type { BaseFlow } from '../../border/flow.ts'
+import type { Deliveries } from '../../delivery/delivery.ts'
+import type { Scope } from '../../source/scope.ts'
+import type { LaneWorker } from '../dispatcher.ts'
+import type { LanePlan, LanePool } from '../lane-pool.ts'
+import { KEYS_AT_ONCE, KeyGate } from './key-gate.ts'
 
 /** Returns `undefined` for a step that must start its values in their order. */
 export function shareLanes<V>(plan: LanePlan, pool: LanePool<V>): SharedLanes<V> | undefined {

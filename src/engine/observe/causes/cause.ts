@@ -1,4 +1,4 @@
-import type { WarningCode } from '../../../contract/monitoring/warning-codes.js'
+import type { WarningCode } from '../../../contract/monitoring/warning-codes.ts'
 
 export interface Cause {
   readonly code: WarningCode

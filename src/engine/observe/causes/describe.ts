@@ -5,10 +5,10 @@
  */
 
 import { inspect, types } from 'node:util'
-import { MillraceError } from '../../../contract/errors/errors.js'
-import type { Failure } from '../../../contract/monitoring/events.js'
-import { beginsQuote } from '../../../contract/text/hidden-quotes.js'
-import { describeName, masked, shortened } from '../../../contract/text/safe-text.js'
+import { MillraceError } from '../../../contract/errors/errors.ts'
+import type { Failure } from '../../../contract/monitoring/events.ts'
+import { beginsQuote } from '../../../contract/text/hidden-quotes.ts'
+import { describeName, masked, shortened } from '../../../contract/text/safe-text.ts'
 
 /** The most errors in one text, and the most members of one list. */
 const MAX_ERRORS = 12

@@ -1,9 +1,9 @@
 /** The warnings of attempts and calls that have failed. */
-import { LeaseLostError } from '../../../contract/errors/errors.js'
-import type { Failure } from '../../../contract/monitoring/events.js'
-import { describeName, stepTitle } from '../../../contract/text/safe-text.js'
-import type { Causes, OfError, OfMessage } from './cause.js'
-import { describePlace, describeReason, describeWork } from './describe.js'
+import { LeaseLostError } from '../../../contract/errors/errors.ts'
+import type { Failure } from '../../../contract/monitoring/events.ts'
+import { describeName, stepTitle } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfError, OfMessage } from './cause.ts'
+import { describePlace, describeReason, describeWork } from './describe.ts'
 
 export const OUTLAST_ADVICE =
   'With runWorker or outlastOutages, messages wait out an outage like this one, and lose no attempt.'

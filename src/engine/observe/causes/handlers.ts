@@ -1,7 +1,7 @@
 /** The warnings of what a handler or a stage does with its message. */
-import { describeName, stepTitle } from '../../../contract/text/safe-text.js'
-import type { Causes, OfMessage } from './cause.js'
-import { describeWork } from './describe.js'
+import { describeName, stepTitle } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfMessage } from './cause.ts'
+import { describeWork } from './describe.ts'
 
 const WAYS_TO_SETTLE = {
   receive: 'Call delivery.ack() when its work is done. Until then, long work calls delivery.progress().',

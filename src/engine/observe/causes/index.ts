@@ -4,14 +4,14 @@
  * Programs filter by a code, so a code cannot be split. A cause tells the warnings of one code apart, and its name is public:
  * `ignoreWarnings` takes `'CODE:cause'`. If a code has several causes, each needs a comment, which the reference shows.
  */
-import { FAILURES } from './failures.js'
-import { HANDLERS } from './handlers.js'
-import { LIMITS } from './limits.js'
-import { PIPELINES } from './pipelines.js'
-import { REPEATS } from './repeats.js'
-import { SPLITS } from './splits.js'
-import { STORES } from './stores.js'
-import { WORKFLOWS } from './workflows.js'
+import { FAILURES } from './failures.ts'
+import { HANDLERS } from './handlers.ts'
+import { LIMITS } from './limits.ts'
+import { PIPELINES } from './pipelines.ts'
+import { REPEATS } from './repeats.ts'
+import { SPLITS } from './splits.ts'
+import { STORES } from './stores.ts'
+import { WORKFLOWS } from './workflows.ts'
 
 export const CAUSES = {
   ...FAILURES,

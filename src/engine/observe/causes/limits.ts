@@ -1,8 +1,8 @@
 /** The warnings of keys and of rate limits. */
-import { ClosedError } from '../../../contract/errors/errors.js'
-import { describeName } from '../../../contract/text/safe-text.js'
-import type { Causes, OfError, OfMessage } from './cause.js'
-import { describeReason } from './describe.js'
+import { ClosedError } from '../../../contract/errors/errors.ts'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfError, OfMessage } from './cause.ts'
+import { describeReason } from './describe.ts'
 
 export interface Rate {
   readonly limit: number

@@ -1,8 +1,8 @@
 /** The warnings of how a pipeline is built, read and stopped. */
-import type { PrefetchObstacle } from '../../../contract/monitoring/events.js'
-import { describeName } from '../../../contract/text/safe-text.js'
-import type { Causes, OfError, OfMessage } from './cause.js'
-import { describeReason } from './describe.js'
+import type { PrefetchObstacle } from '../../../contract/monitoring/events.ts'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfError, OfMessage } from './cause.ts'
+import { describeReason } from './describe.ts'
 
 const RESULTS_LOST =
   'Any results that they held are lost, and their messages are acked. ' +

@@ -1,6 +1,6 @@
 /** The warnings of a release that throws finished work away. `claim/repeats.ts` detects them. */
-import { describeName } from '../../../contract/text/safe-text.js'
-import type { Causes, OfMessage } from './cause.js'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfMessage } from './cause.ts'
 
 export const REPEATS = {
   /** A stop or a release has discarded the finished parts of a message. */

@@ -1,6 +1,6 @@
 /** The warnings of `flatMapPayload` and `mapParts`. */
-import { describeName } from '../../../contract/text/safe-text.js'
-import type { Causes, OfMessage } from './cause.js'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfMessage } from './cause.ts'
 
 export const SPLITS = {
   /** A resumable split has returned other items than before, so its finished parts run again. */

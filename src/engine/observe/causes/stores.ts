@@ -1,8 +1,8 @@
 /** The warnings of a store or a broker, and of what it holds. They show no payload, because a payload may be secret. */
-import { describeValue } from '../../../contract/errors/errors.js'
-import { describeName } from '../../../contract/text/safe-text.js'
-import type { Causes, OfError, OfMessage } from './cause.js'
-import { describeReason } from './describe.js'
+import { describeValue } from '../../../contract/errors/errors.ts'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import type { Causes, OfError, OfMessage } from './cause.ts'
+import { describeReason } from './describe.ts'
 
 export const STORES = {
   /** A consumer waits for its store, or a call has waited for 10 s under `waitForStoreMs`. A consumer's event: `reconnecting`. */

@@ -12,20 +12,20 @@
  *   group-size.ts       makes the groups smaller where bad members are dense
  *   failed-batches.ts   divides a batch before its first call, if members come back from a search
  */
-import { isBatchError } from '../../../contract/errors/batch-error.js'
-import { cooldownMsOf } from '../../../contract/errors/cooldown.js'
-import { CancelledError } from '../../../contract/errors/errors.js'
-import { without } from '../../async/without.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { decide } from '../../delivery/failure/decide.js'
-import { report } from '../../delivery/failure/failed-event.js'
-import { type Decision, isOutage } from '../../delivery/failure/policies.js'
-import type { Settle } from '../../delivery/failure/settle.js'
-import { fail } from '../../delivery/failure/settle.js'
-import { type Caller, type FailedCall, type Repeat, runAgain, waitForRetry } from '../failed-call.js'
-import type { Outages } from '../outages/outages.js'
-import { GroupSize } from './group-size.js'
-import type { MemberErrors } from './member-errors.js'
+import { isBatchError } from '../../../contract/errors/batch-error.ts'
+import { cooldownMsOf } from '../../../contract/errors/cooldown.ts'
+import { CancelledError } from '../../../contract/errors/errors.ts'
+import { without } from '../../async/without.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { decide } from '../../delivery/failure/decide.ts'
+import { report } from '../../delivery/failure/failed-event.ts'
+import { type Decision, isOutage } from '../../delivery/failure/policies.ts'
+import type { Settle } from '../../delivery/failure/settle.ts'
+import { fail } from '../../delivery/failure/settle.ts'
+import { type Caller, type FailedCall, type Repeat, runAgain, waitForRetry } from '../failed-call.ts'
+import type { Outages } from '../outages/outages.ts'
+import { GroupSize } from './group-size.ts'
+import type { MemberErrors } from './member-errors.ts'
 
 /** A call number beyond any `retryInPlace`. The whole batch has had those retries, so its groups get none. */
 const NO_RETRY = Number.POSITIVE_INFINITY

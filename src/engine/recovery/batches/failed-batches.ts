@@ -6,10 +6,10 @@
  * - Members that went back in the middle of a search, as after a `RetryAfter`, run in groups of half the size. Otherwise a search under
  *   a tight quota would never end.
  */
-import { RecentMap } from '../../async/recent-map.js'
-import { without } from '../../async/without.js'
-import { indexesOf } from '../../claim/place.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { RecentMap } from '../../async/recent-map.ts'
+import { without } from '../../async/without.ts'
+import { indexesOf } from '../../claim/place.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 
 export class FailedBatches {
   /** The size of the largest group in which each member may run. */

@@ -2,9 +2,9 @@
  * The cooldowns of one consumer. After a `RetryAfter`, the store holds back the messages of the key, or of the queue. It cannot
  * hold back those that are claimed already, or on their way.
  */
-import { hasKeyQueues } from '../../../contract/settings/settings-checks.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
+import { hasKeyQueues } from '../../../contract/settings/settings-checks.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
 
 /** The claims of one key, or of the whole queue, and their cooldown. */
 class Group {

@@ -6,14 +6,14 @@
  *   lane-waits.ts     lets a stop end the waits that would outlast its drain
  *   resumes.ts        ends the cooldown of a `rateLimit` together with that of the queue
  */
-import type { Clock } from '../../../contract/runtime/clock.js'
-import type { Command } from '../../claim/commands.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import { wouldRepeatParts } from '../../delivery/lost-work.js'
-import { ClaimGroups } from './claim-groups.js'
-import { Followers } from './followers.js'
-import { LaneWaits } from './lane-waits.js'
-import { Resumes } from './resumes.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
+import type { Command } from '../../claim/commands.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import { wouldRepeatParts } from '../../delivery/lost-work.ts'
+import { ClaimGroups } from './claim-groups.ts'
+import { Followers } from './followers.ts'
+import { LaneWaits } from './lane-waits.ts'
+import { Resumes } from './resumes.ts'
 
 export class ConsumerCooldowns {
   readonly groups: ClaimGroups

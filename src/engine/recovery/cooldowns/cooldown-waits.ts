@@ -3,10 +3,10 @@
  *
  * Each cooldown has its own waits and its own timer, so its end costs nothing for the other keys.
  */
-import { Alarm, type Clock } from '../../../contract/runtime/clock.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { onceOver } from '../../claim/listener.js'
-import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.js'
+import { Alarm, type Clock } from '../../../contract/runtime/clock.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { onceOver } from '../../claim/listener.ts'
+import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.ts'
 
 /** The cooldown of one key, or of one queue. */
 export class Cooldown {

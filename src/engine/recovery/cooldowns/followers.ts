@@ -5,12 +5,12 @@
  * Until the store has all followers, the consumer claims only while their key cools down there. Otherwise a short cooldown would end
  * first, and the store would grant the messages around them.
  */
-import { isBroker } from '../../../contract/driver/features.js'
-import { RecentMap } from '../../async/recent-map.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { StageOrder, StoreClaim } from '../../claim/store-claim.js'
-import { wouldRepeatParts } from '../../delivery/lost-work.js'
-import { type ClaimGroups, cooldownKeyOf, cooldownKeysOf, sharesCooldown } from './claim-groups.js'
+import { isBroker } from '../../../contract/driver/features.ts'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { StageOrder, StoreClaim } from '../../claim/store-claim.ts'
+import { wouldRepeatParts } from '../../delivery/lost-work.ts'
+import { type ClaimGroups, cooldownKeyOf, cooldownKeysOf, sharesCooldown } from './claim-groups.ts'
 
 const ENDED = Number.NEGATIVE_INFINITY
 

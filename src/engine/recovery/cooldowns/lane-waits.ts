@@ -3,7 +3,7 @@
  *
  * A stop gives up the waits that would outlast its drain, instead of waiting for them in vain.
  */
-import type { Clock, Timer } from '../../../contract/runtime/clock.js'
+import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
 /** How soon a drain notices a cooldown that another call or another worker has begun. */
 const REVIEW_MS = 100

@@ -10,12 +10,12 @@
  *   mustSpareQuota        a key that has wasted results runs fewer calls at once
  */
 
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { wouldRepeatParts } from '../../delivery/lost-work.js'
-import { cooldownKeyOf } from './claim-groups.js'
-import { hasFollowerUpstream, isInOrder } from './followers.js'
-import { sendBack } from './refusal.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { wouldRepeatParts } from '../../delivery/lost-work.ts'
+import { cooldownKeyOf } from './claim-groups.ts'
+import { hasFollowerUpstream, isInOrder } from './followers.ts'
+import { sendBack } from './refusal.ts'
 import {
   canCoolDown,
   MAX_SHORT_WAIT_MS,
@@ -24,10 +24,10 @@ import {
   servesOthers,
   withoutLimits,
   workReason,
-} from './rules.js'
-import { StepCooldowns } from './step-cooldowns.js'
-import { UnfinishedCalls } from './unfinished-calls.js'
-import { waitInLane } from './wait.js'
+} from './rules.ts'
+import { StepCooldowns } from './step-cooldowns.ts'
+import { UnfinishedCalls } from './unfinished-calls.ts'
+import { waitInLane } from './wait.ts'
 
 /** A key that wastes results spends its quota in this many rounds of calls. More rounds would waste less, but take longer. */
 const ROUNDS_PER_QUOTA = 4

@@ -2,8 +2,8 @@
  * The `rateLimit` operators that a delivery has passed, as a `RetryAfter` sees them.
  */
 
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import type { RateCharge } from '../../delivery/passage.js'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import type { RateCharge } from '../../delivery/passage.ts'
 
 /** The limits of the call that works on these deliveries now, each with its members. */
 export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliveries> {

@@ -2,17 +2,17 @@
  * The way of each `RetryAfter`, whether a step has thrown it, a function without lanes, or user code has passed it to `delivery.fail`.
  */
 
-import { cooldownMsOf } from '../../../contract/errors/cooldown.js'
-import { RetryAfter } from '../../../contract/errors/errors.js'
-import { withGuessedWait } from '../../../contract/errors/retry-after.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import type { Decision } from '../../delivery/failure/policies.js'
-import { Passage } from '../../delivery/passage.js'
-import type { Step } from '../../step/step.js'
-import { limitsOf } from './passed-limits.js'
-import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.js'
-import { Streaks } from './streaks.js'
+import { cooldownMsOf } from '../../../contract/errors/cooldown.ts'
+import { RetryAfter } from '../../../contract/errors/errors.ts'
+import { withGuessedWait } from '../../../contract/errors/retry-after.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import type { Decision } from '../../delivery/failure/policies.ts'
+import { Passage } from '../../delivery/passage.ts'
+import type { Step } from '../../step/step.ts'
+import { limitsOf } from './passed-limits.ts'
+import { limitsToCool, type RefusedCall, wayBack, withoutLimits } from './rules.ts'
+import { Streaks } from './streaks.ts'
 
 /** Tells the limits and the report. Returns `undefined` if the error is a failure. */
 export function meetRefusal(

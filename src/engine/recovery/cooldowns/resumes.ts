@@ -4,10 +4,10 @@
  * A store sends no hint for a resume. So the consumer that has started the two cooldowns asks the store for as long as they last.
  */
 
-import { lacksVerb } from '../../../contract/driver/whole-driver.js'
-import type { Timer } from '../../../contract/runtime/clock.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import type { RateCharge } from '../../delivery/passage.js'
+import { lacksVerb } from '../../../contract/driver/whole-driver.ts'
+import type { Timer } from '../../../contract/runtime/clock.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import type { RateCharge } from '../../delivery/passage.ts'
 
 const ASK_EVERY_MS = 2_000
 

@@ -19,18 +19,18 @@
  *   consumer-cooldowns.ts   applies the cooldown of a released message to the other claims of its consumer
  */
 
-import { isBroker } from '../../../contract/driver/features.js'
-import type { Command } from '../../claim/commands.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { PartClaim } from '../../claim/part-claim.js'
-import { keepsRetrying, QUIET_RETURNS } from '../../claim/repeats.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { cursorKeepsParts, isUntouched, wouldRepeatParts } from '../../delivery/lost-work.js'
-import type { RateCharge } from '../../delivery/passage.js'
-import { cooldownKeyOf } from './claim-groups.js'
-import { limitsOf } from './passed-limits.js'
-import type { StepCooldowns } from './step-cooldowns.js'
-import { MIN_WAIT_MS, refusalsOf, zeroWaitMs } from './zero-waits.js'
+import { isBroker } from '../../../contract/driver/features.ts'
+import type { Command } from '../../claim/commands.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { PartClaim } from '../../claim/part-claim.ts'
+import { keepsRetrying, QUIET_RETURNS } from '../../claim/repeats.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { cursorKeepsParts, isUntouched, wouldRepeatParts } from '../../delivery/lost-work.ts'
+import type { RateCharge } from '../../delivery/passage.ts'
+import { cooldownKeyOf } from './claim-groups.ts'
+import { limitsOf } from './passed-limits.ts'
+import type { StepCooldowns } from './step-cooldowns.ts'
+import { MIN_WAIT_MS, refusalsOf, zeroWaitMs } from './zero-waits.ts'
 
 /**
  * A resumable message waits out a longer `RetryAfter` in its store, and a shorter one in its lane. An ordered stage blocks other keys

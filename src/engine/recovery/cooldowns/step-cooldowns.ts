@@ -3,14 +3,14 @@
  * queue. Other steps continue. `rules.ts` decides who waits.
  */
 
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { StageOrder } from '../../claim/store-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { CooldownWaits } from './cooldown-waits.js'
-import { notePath } from './followers.js'
-import { sendBack } from './refusal.js'
-import { type RefusedCall, reasonToLeave, reasonToStay, type Stay, withoutLimits } from './rules.js'
-import { tryCut, waitInLane } from './wait.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { StageOrder } from '../../claim/store-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { CooldownWaits } from './cooldown-waits.ts'
+import { notePath } from './followers.ts'
+import { sendBack } from './refusal.ts'
+import { type RefusedCall, reasonToLeave, reasonToStay, type Stay, withoutLimits } from './rules.ts'
+import { tryCut, waitInLane } from './wait.ts'
 
 export class StepCooldowns {
   /** Even a message without finished work may wait in its lane. */

@@ -2,9 +2,9 @@
  * The refusals of one step that no success has followed. One `RetryAfter` cannot show that a credit has run out, or that a quota holds
  * for all keys.
  */
-import { RecentMap } from '../../async/recent-map.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { cooldownKeyOf } from './claim-groups.js'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { cooldownKeyOf } from './claim-groups.ts'
 
 /** A guessed wait is this share of the waits so far. So the work continues soon after a short refusal has ended. */
 const GROWTH = 0.1

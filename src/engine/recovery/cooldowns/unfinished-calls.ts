@@ -2,10 +2,10 @@
  * The calls of one ordered stage that have no result yet, in the order of the stage. It also learns the quota of each key that the
  * service has refused. A release wastes the results of the later calls, so the rules ask for both.
  */
-import { RecentMap } from '../../async/recent-map.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { cooldownKeyOf, sharesCooldown } from './claim-groups.js'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { cooldownKeyOf, sharesCooldown } from './claim-groups.ts'
 
 /** How many calls of a key have got a result. */
 interface LearnedQuota {

@@ -2,8 +2,8 @@
  * The one kind of wait for a service. Whatever a call waits for, its lane parks the deliveries, and tells a stop and other processes.
  */
 
-import { PartClaim } from '../../claim/part-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import { PartClaim } from '../../claim/part-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 
 /** Says when the wait ends, at the earliest. Call it again if that instant moves. */
 export type Announce = (until: () => number) => void

@@ -1,7 +1,7 @@
 /**
  * Backs off from a service that keeps answering `Retry-After: 0`. Otherwise a worker would call it as fast as it can refuse.
  */
-import type { Claim } from '../../../contract/driver/driver.js'
+import type { Claim } from '../../../contract/driver/driver.ts'
 
 export const MIN_WAIT_MS = 10
 const MAX_WAIT_MS = 1_000

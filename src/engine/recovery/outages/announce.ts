@@ -5,20 +5,20 @@
  * at the start of its wait, and another at the end.
  */
 
-import { RecentMap } from '../../async/recent-map.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { keyOf } from '../../claim/place.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import type { AnyDelivery } from '../../delivery/delivery.js'
-import type { Extent } from '../../observe/causes/failures.js'
-import { type Outcomes, shortError } from '../../observe/outcomes.js'
-import { WARN_EVERY_MS } from '../../observe/warnings.js'
-import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.js'
-import { looksLikeBug } from '../symptoms/stored-errors.js'
-import type { CallingStep } from './outages.js'
-import { returnsOf } from './overdue.js'
-import { type Service, STREAK } from './service.js'
-import { MAX_PROBE_WAIT_MS } from './waits.js'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { keyOf } from '../../claim/place.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import type { AnyDelivery } from '../../delivery/delivery.ts'
+import type { Extent } from '../../observe/causes/failures.ts'
+import { type Outcomes, shortError } from '../../observe/outcomes.ts'
+import { WARN_EVERY_MS } from '../../observe/warnings.ts'
+import { OUTAGE_END_LINE, outageLine } from '../../store/stored-wait.ts'
+import { looksLikeBug } from '../symptoms/stored-errors.ts'
+import type { CallingStep } from './outages.ts'
+import { returnsOf } from './overdue.ts'
+import { type Service, STREAK } from './service.ts'
+import { MAX_PROBE_WAIT_MS } from './waits.ts'
 
 /** A shorter failure is no news. */
 const QUIET_MS = 3_000

@@ -1,7 +1,7 @@
 /** Notes when each call begins. A success is evidence only against a failure that came before its start. */
 
-import type { CallStart } from '../../claim/held-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
+import type { CallStart } from '../../claim/held-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 
 let lastOrder = 0
 

@@ -1,7 +1,7 @@
 /**
  * The failures of one message or part in one step. They tell a bad payload from an outage, if the error fits both.
  */
-import { type Service, STREAK } from './service.js'
+import { type Service, STREAK } from './service.ts'
 
 /** If half of all calls fail, one good message in a million fails this often. */
 const MAX_LONE_FAILURES = 20

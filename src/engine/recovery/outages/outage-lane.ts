@@ -2,21 +2,21 @@
  * Rule 6, and the waits of one lane. Members that go back are settled at once. The others wait only when the lane has nothing else
  * to do, so the other members of a batch still get their calls.
  */
-import { retryMsLeft } from '../../claim/attempts.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { onceOver } from '../../claim/listener.js'
-import { PartClaim } from '../../claim/part-claim.js'
-import type { AnyDelivery, Deliveries } from '../../delivery/delivery.js'
-import { report } from '../../delivery/failure/failed-event.js'
-import type { OutageDelay } from '../../delivery/failure/policies.js'
-import { fail, outageCommand } from '../../delivery/failure/settle.js'
-import { isFresh, repeatsStages } from '../../delivery/lost-work.js'
-import { MAX_SHORT_WAIT_MS } from '../cooldowns/rules.js'
-import { type Announce, waitInLane } from '../cooldowns/wait.js'
-import type { Caller } from '../failed-call.js'
-import type { Service } from './service.js'
-import type { StepOutages } from './step-outages.js'
-import { MAX_WAIT_MS, probeWaitMs } from './waits.js'
+import { retryMsLeft } from '../../claim/attempts.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { onceOver } from '../../claim/listener.ts'
+import { PartClaim } from '../../claim/part-claim.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
+import { report } from '../../delivery/failure/failed-event.ts'
+import type { OutageDelay } from '../../delivery/failure/policies.ts'
+import { fail, outageCommand } from '../../delivery/failure/settle.ts'
+import { isFresh, repeatsStages } from '../../delivery/lost-work.ts'
+import { MAX_SHORT_WAIT_MS } from '../cooldowns/rules.ts'
+import { type Announce, waitInLane } from '../cooldowns/wait.ts'
+import type { Caller } from '../failed-call.ts'
+import type { Service } from './service.ts'
+import type { StepOutages } from './step-outages.ts'
+import { MAX_WAIT_MS, probeWaitMs } from './waits.ts'
 
 /** A branch of a `broadcast` keeps all its lanes for this long. After that, it looks for a healthy key behind those that are down. */
 const MAX_BROADCAST_STOP_MS = 900_000

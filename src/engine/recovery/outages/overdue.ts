@@ -2,11 +2,11 @@
  * The option `maxMs`. A restart forgets since when a message fails, unless the store has marked that message. A wait in a lane,
  * an earlier release and some drivers leave no mark. The start then comes from the message's log, or else from its count of deliveries.
  */
-import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.js'
-import { RecentMap } from '../../async/recent-map.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import { waitStartOf } from '../../store/stored-wait.js'
-import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS, spread } from './waits.js'
+import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.ts'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import { waitStartOf } from '../../store/stored-wait.ts'
+import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS, spread } from './waits.ts'
 
 export class Overdue {
   /** The start of each message's outage, by its id and arrival. Infinite until the store has answered. */

@@ -2,9 +2,9 @@
  * Remembers the latest parts that have succeeded in each step, also while nothing fails. A row that hangs may fail only after all other
  * rows of its file are done, and no later success could then show that its service is up.
  */
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { PartClaim } from '../../claim/part-claim.js'
-import { STREAK } from './service.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { PartClaim } from '../../claim/part-claim.ts'
+import { STREAK } from './service.ts'
 
 interface Latest {
   id: string

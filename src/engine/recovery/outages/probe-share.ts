@@ -2,11 +2,11 @@
  * Rule 5: a thousand tenants are gone, and their probes would crowd out the healthy ones. So all probes together get a tenth of the lanes.
  * A worker counts only the waits that it has begun itself, so a fleet needs no shared state.
  */
-import { RecentMap } from '../../async/recent-map.js'
-import type { AnyDelivery } from '../../delivery/delivery.js'
-import { callStartOf } from './call-start.js'
-import type { Service } from './service.js'
-import { MAX_PROBE_WAIT_MS } from './waits.js'
+import { RecentMap } from '../../async/recent-map.ts'
+import type { AnyDelivery } from '../../delivery/delivery.ts'
+import { callStartOf } from './call-start.ts'
+import type { Service } from './service.ts'
+import { MAX_PROBE_WAIT_MS } from './waits.ts'
 
 /** A quick probe takes next to no lane, but still costs the store two writes. */
 const MIN_SLOT_MS = 250

@@ -2,13 +2,13 @@
  * Rule 3: while nothing succeeds in a step, its consumer claims one message at a time. The backlog stays in the store, for workers that succeed.
  */
 
-import type { Timer } from '../../../contract/runtime/clock.js'
-import { sizeOf } from '../../../contract/settings/ceilings.js'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import type { AnyDelivery } from '../../delivery/delivery.js'
-import type { Claimant, ClaimThrottle } from '../../source/throttles.js'
-import type { Service } from './service.js'
-import { GONE_AFTER_MS } from './waits.js'
+import type { Timer } from '../../../contract/runtime/clock.ts'
+import { sizeOf } from '../../../contract/settings/ceilings.ts'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import type { AnyDelivery } from '../../delivery/delivery.ts'
+import type { Claimant, ClaimThrottle } from '../../source/throttles.ts'
+import type { Service } from './service.ts'
+import { GONE_AFTER_MS } from './waits.ts'
 
 export class ProbeThrottle implements ClaimThrottle {
   /** The time from one claim to the next. */

@@ -10,24 +10,24 @@
  * 7. A source with `until: 'empty'` waits longer, the more messages wait. See `until-empty.ts`.
  */
 
-import type { MessageOutage } from '../../../contract/driver/stored-outages.js'
-import { RecentMap } from '../../async/recent-map.js'
-import { indexesOf } from '../../claim/place.js'
-import type { StoreClaim } from '../../claim/store-claim.js'
-import type { AnyDelivery } from '../../delivery/delivery.js'
-import { notesForExpiry } from '../../delivery/failure/expiry.js'
-import type { OutageDelay } from '../../delivery/failure/policies.js'
-import { repeatsStages } from '../../delivery/lost-work.js'
-import { shortError } from '../../observe/outcomes.js'
-import { cooldownKeyOf } from '../cooldowns/claim-groups.js'
-import { Announcer } from './announce.js'
-import { callStartOf } from './call-start.js'
-import { FailureHistory } from './failure-history.js'
-import type { CallingStep } from './outages.js'
-import { ProbeShare } from './probe-share.js'
-import { claimsToSpare, ProbeThrottle, type Waste } from './probe-throttle.js'
-import { Service } from './service.js'
-import { UntilEmpty } from './until-empty.js'
+import type { MessageOutage } from '../../../contract/driver/stored-outages.ts'
+import { RecentMap } from '../../async/recent-map.ts'
+import { indexesOf } from '../../claim/place.ts'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import type { AnyDelivery } from '../../delivery/delivery.ts'
+import { notesForExpiry } from '../../delivery/failure/expiry.ts'
+import type { OutageDelay } from '../../delivery/failure/policies.ts'
+import { repeatsStages } from '../../delivery/lost-work.ts'
+import { shortError } from '../../observe/outcomes.ts'
+import { cooldownKeyOf } from '../cooldowns/claim-groups.ts'
+import { Announcer } from './announce.ts'
+import { callStartOf } from './call-start.ts'
+import { FailureHistory } from './failure-history.ts'
+import type { CallingStep } from './outages.ts'
+import { ProbeShare } from './probe-share.ts'
+import { claimsToSpare, ProbeThrottle, type Waste } from './probe-throttle.ts'
+import { Service } from './service.ts'
+import { UntilEmpty } from './until-empty.ts'
 import {
   FIRST_WAIT_MS,
   GONE_AFTER_MS,
@@ -38,7 +38,7 @@ import {
   SEARCH_STEP_MS,
   searchWaitMs,
   spread,
-} from './waits.js'
+} from './waits.ts'
 
 export interface OutageCall {
   readonly delivery: AnyDelivery

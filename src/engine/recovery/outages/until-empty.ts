@@ -2,9 +2,9 @@
  * Rule 7: a source with `until: 'empty'` ends when no message is ready, and a delayed message is not ready. A cron job must end although a
  * tenant is gone, but a backfill must outlast a restart of its database. So the source waits longer, the more messages wait.
  */
-import type { StoreClaim } from '../../claim/store-claim.js'
-import type { Service } from './service.js'
-import { FIRST_WAIT_MS, GONE_AFTER_MS, MAX_PROBE_WAIT_MS, SEARCH_STEP_MS } from './waits.js'
+import type { StoreClaim } from '../../claim/store-claim.ts'
+import type { Service } from './service.ts'
+import { FIRST_WAIT_MS, GONE_AFTER_MS, MAX_PROBE_WAIT_MS, SEARCH_STEP_MS } from './waits.ts'
 
 const LARGE_BACKLOG = 500
 

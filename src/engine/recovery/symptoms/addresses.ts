@@ -1,5 +1,5 @@
 /** Tells a dead address that a message has chosen, such as the URL of a webhook, from that of a service which all messages need. */
-import { errorsIn, type Fields, textsIn } from '../../observe/contents.js'
+import { errorsIn, type Fields, textsIn } from '../../observe/contents.ts'
 
 const ORIGIN = /\b[a-z]{2,12}:\/\/[^\s/?#,;"'<>]+/gi
 /** Without a dot, a host could be any word. */

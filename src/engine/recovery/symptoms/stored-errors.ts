@@ -1,6 +1,6 @@
 /** Reads the symptom of an error that the store has only as the text of `describeReason`. */
-import { isBug } from '../../../contract/errors/bugs.js'
-import { symptomOf } from './symptoms.js'
+import { isBug } from '../../../contract/errors/bugs.ts'
+import { symptomOf } from './symptoms.ts'
 
 const MAX_LENGTH = 1_000
 

@@ -1,6 +1,6 @@
 /** Reads from an error whether a service may be down. `protocols.ts` has the codes and the texts. */
-import { errorsIn, type Fields, isScalar, textsIn } from '../../observe/contents.js'
-import { type Pattern, PROTOCOLS } from './protocols.js'
+import { errorsIn, type Fields, isScalar, textsIn } from '../../observe/contents.ts'
+import { type Pattern, PROTOCOLS } from './protocols.ts'
 
 /**
  * - `'down'`: the service took no call, so the payload cannot be at fault.

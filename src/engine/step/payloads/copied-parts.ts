@@ -4,9 +4,9 @@
  * Say a step fills in the lines of an order in place, and the handler then saves that order. After an outage, one line has run again as a
  * copy, and the order still holds the half-done original. So the handler gets a copy of the order, which leads to the finished line.
  */
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { type Fields, fieldsOf, hasFields, isSame } from './fields.js'
-import { canRebuild, type Recorded, rebuild, withReferrers } from './rebuild.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { type Fields, fieldsOf, hasFields, isSame } from './fields.ts'
+import { canRebuild, type Recorded, rebuild, withReferrers } from './rebuild.ts'
 
 /** The copy of each original, with the fields that the copy had at its start. */
 type Copies = WeakMap<object, Recorded>

@@ -9,14 +9,14 @@
  * and the step then records more.
  */
 
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { PartClaim } from '../../claim/part-claim.js'
-import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../delivery/delivery.js'
-import { cursorKeepsParts, wouldRepeatParts } from '../../delivery/lost-work.js'
-import type { Repeat } from '../../recovery/failed-call.js'
-import type { Step } from '../step.js'
-import { hasFields } from './fields.js'
-import { LARGE_RECORD, Original, SMALL_RECORD } from './original.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { PartClaim } from '../../claim/part-claim.ts'
+import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../delivery/delivery.ts'
+import { cursorKeepsParts, wouldRepeatParts } from '../../delivery/lost-work.ts'
+import type { Repeat } from '../../recovery/failed-call.ts'
+import type { Step } from '../step.ts'
+import { hasFields } from './fields.ts'
+import { LARGE_RECORD, Original, SMALL_RECORD } from './original.ts'
 
 /** The input of the next call: changed objects of the last call, a copy without the changes, or nothing, because its message goes back. */
 type NextInput = 'same' | 'copy' | 'none'

@@ -5,12 +5,12 @@
  * the part that holds it most directly. If parts look like `{ order, line }`, each owns its line, and they share the order.
  */
 import { EventEmitter } from 'node:events'
-import type { HeldClaim } from '../../claim/held-claim.js'
-import { pathOf } from '../../claim/place.js'
-import { noteCopies } from './copied-parts.js'
-import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fields.js'
-import { canRebuild, rebuild, withReferrers } from './rebuild.js'
-import { writeBack } from './write-back.js'
+import type { HeldClaim } from '../../claim/held-claim.ts'
+import { pathOf } from '../../claim/place.ts'
+import { noteCopies } from './copied-parts.ts'
+import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fields.ts'
+import { canRebuild, rebuild, withReferrers } from './rebuild.ts'
+import { writeBack } from './write-back.ts'
 
 /** The size of a record is its number of names and values, plus this much for each inner object. */
 const OBJECT_SIZE = 8

@@ -3,7 +3,7 @@
  */
 import { EventEmitter } from 'node:events'
 import { isDate, isMap, isSet } from 'node:util/types'
-import { type Fields, isData, isStream, PRIVATE_ACCESS } from './fields.js'
+import { type Fields, isData, isStream, PRIVATE_ACCESS } from './fields.ts'
 
 export interface Recorded {
   readonly object: object

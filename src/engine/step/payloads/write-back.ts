@@ -2,8 +2,8 @@
  * The only code that writes into a payload. `inputs.ts` uses it as a last resort, and decision 0028 says why.
  */
 import { isDate, isMap, isSet } from 'node:util/types'
-import type { Fields } from './fields.js'
-import { fill } from './rebuild.js'
+import type { Fields } from './fields.ts'
+import { fill } from './rebuild.ts'
 
 /** Gives an object its recorded fields again. A frozen object stays as it is. */
 export function writeBack(object: object, fields: Fields): void {

@@ -5,11 +5,11 @@
  * repeated. So each value carries a charge, which the next step pays right before each call.
  */
 
-import type { Deliveries, DeliveryHandle } from '../../delivery/delivery.js'
-import type { RateCharge } from '../../delivery/passage.js'
-import { waitInLane } from '../../recovery/cooldowns/wait.js'
-import type { Step } from '../step.js'
-import { type RateGate, RatePayment } from './rate-window.js'
+import type { Deliveries, DeliveryHandle } from '../../delivery/delivery.ts'
+import type { RateCharge } from '../../delivery/passage.ts'
+import { waitInLane } from '../../recovery/cooldowns/wait.ts'
+import type { Step } from '../step.ts'
+import { type RateGate, RatePayment } from './rate-window.ts'
 
 /** The state of one limit, or of one of its keys. */
 export interface Quota {

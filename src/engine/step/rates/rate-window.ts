@@ -1,7 +1,7 @@
 /**
  * Counts the costs of one `rateLimit` in a sliding window, and lets calls or values take turns under that limit.
  */
-import type { Clock, Timer } from '../../../contract/runtime/clock.js'
+import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
 /** Costs that follow each other closely share an entry, so a window has about this many entries at most. */
 const MAX_ENTRIES = 1_000

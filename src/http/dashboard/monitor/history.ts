@@ -3,9 +3,9 @@
  *
  * The points lie in a ring of typed arrays. So a queue takes 16 kB from its first sample on, and never more.
  */
-import type { Sample } from '../../../diagnosis/evidence.js'
-import { deathsBetween, trafficBetween } from '../../../diagnosis/trend.js'
-import type { QueueHistory } from '../answers.js'
+import type { Sample } from '../../../diagnosis/evidence.ts'
+import { deathsBetween, trafficBetween } from '../../../diagnosis/trend.ts'
+import type { QueueHistory } from '../answers.ts'
 
 const HOUR_MS = 3_600_000
 const POINT_MS = 10_000

@@ -15,22 +15,22 @@
  *   metrics.ts           the same in the text format of Prometheus
  */
 
-import type { Backend } from '../../../contract/driver/driver.js'
-import type { RetryCount } from '../../../contract/driver/waiting-retries.js'
-import { ClosedError } from '../../../contract/errors/errors.js'
-import type { Finding } from '../../../contract/monitoring/finding.js'
-import { isGroup, partsOfGroup } from '../../../contract/reserved/names.js'
-import { type Clock, clockOf } from '../../../contract/runtime/clock.js'
-import { describeName } from '../../../contract/text/safe-text.js'
-import { Holders } from '../../../diagnosis/dead/homes.js'
-import type { Load } from '../../../diagnosis/load.js'
-import { describeSafely, Refusal } from '../../errors.js'
-import type { Overview, QueueHistory, QueueSummary, Routing, WorkflowSummary } from '../answers.js'
-import { showClaim } from '../routes/show.js'
-import type { RunCount } from './run-counts.js'
-import { Sampler, type Scope } from './sampler.js'
-import type { Totals } from './totals.js'
-import type { Reading, WatchedQueue } from './watched-queue.js'
+import type { Backend } from '../../../contract/driver/driver.ts'
+import type { RetryCount } from '../../../contract/driver/waiting-retries.ts'
+import { ClosedError } from '../../../contract/errors/errors.ts'
+import type { Finding } from '../../../contract/monitoring/finding.ts'
+import { isGroup, partsOfGroup } from '../../../contract/reserved/names.ts'
+import { type Clock, clockOf } from '../../../contract/runtime/clock.ts'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import { Holders } from '../../../diagnosis/dead/homes.ts'
+import type { Load } from '../../../diagnosis/load.ts'
+import { describeSafely, Refusal } from '../../errors.ts'
+import type { Overview, QueueHistory, QueueSummary, Routing, WorkflowSummary } from '../answers.ts'
+import { showClaim } from '../routes/show.ts'
+import type { RunCount } from './run-counts.ts'
+import { Sampler, type Scope } from './sampler.ts'
+import type { Totals } from './totals.ts'
+import type { Reading, WatchedQueue } from './watched-queue.ts'
 
 const POLL_MS = 2_000
 /** However long a poll takes, the store gets no read for this long after it. */

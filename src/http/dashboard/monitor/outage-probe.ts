@@ -5,12 +5,12 @@
  * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
  */
 
-import type { Backend } from '../../../contract/driver/driver.js'
-import { BackendUnavailableError } from '../../../contract/errors/errors.js'
-import { inBackground } from '../../../contract/runtime/background.js'
-import { type Clock, clockOf, type Timer } from '../../../contract/runtime/clock.js'
-import { onDriver } from '../../../diagnosis/open.js'
-import { withWatchdog } from './watchdog.js'
+import type { Backend } from '../../../contract/driver/driver.ts'
+import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
+import { inBackground } from '../../../contract/runtime/background.ts'
+import { type Clock, clockOf, type Timer } from '../../../contract/runtime/clock.ts'
+import { onDriver } from '../../../diagnosis/open.ts'
+import { withWatchdog } from './watchdog.ts'
 
 const PAUSE_MS = 2_000
 

@@ -5,16 +5,16 @@
  * a thousand troubled queues do not hold up the answer.
  */
 
-import type { Backend, QueueDriver } from '../../../contract/driver/driver.js'
-import { BackendUnavailableError } from '../../../contract/errors/errors.js'
-import { WORKFLOW } from '../../../contract/reserved/names.js'
-import { type Clock, waitAtMost } from '../../../contract/runtime/clock.js'
-import { StoreReader } from '../../../diagnosis/store/reader.js'
-import { addGrowth, NO_TOTALS, type Totals } from './totals.js'
-import { type Watchdog, withWatchdog } from './watchdog.js'
-import { WatchedQueue } from './watched-queue.js'
-import { WatchedSpace } from './watched-space.js'
-import { WatchedWorkflow } from './watched-workflow.js'
+import type { Backend, QueueDriver } from '../../../contract/driver/driver.ts'
+import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
+import { WORKFLOW } from '../../../contract/reserved/names.ts'
+import { type Clock, waitAtMost } from '../../../contract/runtime/clock.ts'
+import { StoreReader } from '../../../diagnosis/store/reader.ts'
+import { addGrowth, NO_TOTALS, type Totals } from './totals.ts'
+import { type Watchdog, withWatchdog } from './watchdog.ts'
+import { WatchedQueue } from './watched-queue.ts'
+import { WatchedSpace } from './watched-space.ts'
+import { WatchedWorkflow } from './watched-workflow.ts'
 
 const LIST_AGE_MS = 5_000
 const READS_AT_ONCE = 50

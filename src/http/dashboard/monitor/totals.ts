@@ -1,7 +1,7 @@
 /**
  * The counters of a queue that only rise, unless the store makes the queue anew.
  */
-import type { QueueStats } from '../../../contract/driver/driver.js'
+import type { QueueStats } from '../../../contract/driver/driver.ts'
 
 /** The ways in which a message leaves its queue. */
 export const OUTCOMES = ['acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const

@@ -4,8 +4,8 @@
  * It limits the silence and not the whole time, because a healthy store may need long for many queues.
  */
 
-import { BackendUnavailableError } from '../../../contract/errors/errors.js'
-import type { Clock, Timer } from '../../../contract/runtime/clock.js'
+import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
+import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
 const MAX_SILENCE_MS = 3_000
 const CHECK_MS = 500

@@ -2,11 +2,11 @@
  * The findings of the whole store. To name what fills a store takes reads of all its queues, so a poll waits only a moment for them.
  */
 
-import type { Backend } from '../../../contract/driver/driver.js'
-import type { Finding } from '../../../contract/monitoring/finding.js'
-import { type Clock, waitAtMost } from '../../../contract/runtime/clock.js'
-import { diagnoseStore } from '../../../diagnosis/store/findings.js'
-import { partlyRead } from '../../../diagnosis/unchecked.js'
+import type { Backend } from '../../../contract/driver/driver.ts'
+import type { Finding } from '../../../contract/monitoring/finding.ts'
+import { type Clock, waitAtMost } from '../../../contract/runtime/clock.ts'
+import { diagnoseStore } from '../../../diagnosis/store/findings.ts'
+import { partlyRead } from '../../../diagnosis/unchecked.ts'
 
 const MAX_AGE_MS = 10_000
 const MAX_WAIT_MS = 1_000

@@ -1,16 +1,16 @@
 /**
  * One workflow under watch. Its diagnosis reads a sample of the runs, so it serves for several polls.
  */
-import type { Backend } from '../../../contract/driver/driver.js'
-import type { WorkflowFinding } from '../../../contract/monitoring/finding.js'
-import { WORKFLOW } from '../../../contract/reserved/names.js'
-import { onRecords } from '../../../diagnosis/open.js'
-import { unreadable } from '../../../diagnosis/unchecked.js'
-import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.js'
-import type { Records } from '../../../workflow/records.js'
-import type { RunTally, WorkflowSummary } from '../answers.js'
-import { countRuns, type RunCount, tallyRuns } from './run-counts.js'
-import type { Watchdog } from './watchdog.js'
+import type { Backend } from '../../../contract/driver/driver.ts'
+import type { WorkflowFinding } from '../../../contract/monitoring/finding.ts'
+import { WORKFLOW } from '../../../contract/reserved/names.ts'
+import { onRecords } from '../../../diagnosis/open.ts'
+import { unreadable } from '../../../diagnosis/unchecked.ts'
+import { diagnoseWorkflow } from '../../../diagnosis/workflow-findings.ts'
+import type { Records } from '../../../workflow/records.ts'
+import type { RunTally, WorkflowSummary } from '../answers.ts'
+import { countRuns, type RunCount, tallyRuns } from './run-counts.ts'
+import type { Watchdog } from './watchdog.ts'
 
 const FINDINGS_MS = 10_000
 const COUNTS_MS = 30_000

@@ -4,7 +4,7 @@
  * It has a checksum, because a driver may take a damaged cursor, or that of another listing, for a position in this one.
  */
 import { createHash } from 'node:crypto'
-import { Refusal } from '../../errors.js'
+import { Refusal } from '../../errors.ts'
 
 /** `listing` names the queue and the kind of listing. */
 export function encodeCursor(listing: unknown, position: unknown): string {

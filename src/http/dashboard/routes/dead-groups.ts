@@ -1,17 +1,17 @@
 /**
  * Groups the dead letters of a queue by their error: its own, and those that other queues have routed to it.
  */
-import type { StoredDeadLetter } from '../../../contract/driver/driver.js'
-import { RoutedGroups } from '../../../diagnosis/dead/groups.js'
-import type { ErrorGroups } from '../../../diagnosis/error-groups.js'
-import type { ErrorFilter } from '../../../diagnosis/matching.js'
-import { chooseLetters } from '../../../steering/dead-letters.js'
-import { groupLettersOf, groupLiveRouted, offerRouted } from '../../../steering/routed-letters.js'
-import type { Scan, Stored } from '../../../steering/scan.js'
-import type { DeadGroups } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { ALL_GROUPS, MAX_ROWS, shareScan } from './messages.js'
-import { showListed, type View } from './show.js'
+import type { StoredDeadLetter } from '../../../contract/driver/driver.ts'
+import { RoutedGroups } from '../../../diagnosis/dead/groups.ts'
+import type { ErrorGroups } from '../../../diagnosis/error-groups.ts'
+import type { ErrorFilter } from '../../../diagnosis/matching.ts'
+import { chooseLetters } from '../../../steering/dead-letters.ts'
+import { groupLettersOf, groupLiveRouted, offerRouted } from '../../../steering/routed-letters.ts'
+import type { Scan, Stored } from '../../../steering/scan.ts'
+import type { DeadGroups } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { ALL_GROUPS, MAX_ROWS, shareScan } from './messages.ts'
+import { showListed, type View } from './show.ts'
 
 type Own = Omit<DeadGroups, 'routed' | 'isRoutingCut'>
 

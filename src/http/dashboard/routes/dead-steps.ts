@@ -1,15 +1,15 @@
 /**
  * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a scan.
  */
-import { InvalidOptionError } from '../../../contract/errors/errors.js'
-import { duration, integer, name, type Rule, type Rules } from '../../../contract/validation/check-options.js'
-import type { DeadLetterVerb, ScanPosition } from '../../../queue/dead-scan.js'
-import { stepThroughDead } from '../../../steering/dead-steps.js'
-import type { DeadSelection, DeadStep } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { decodeCursor, encodeCursor } from './cursor.js'
-import { scanOf } from './messages.js'
-import { readsOf } from './shared-reads.js'
+import { InvalidOptionError } from '../../../contract/errors/errors.ts'
+import { duration, integer, name, type Rule, type Rules } from '../../../contract/validation/check-options.ts'
+import type { DeadLetterVerb, ScanPosition } from '../../../queue/dead-scan.ts'
+import { stepThroughDead } from '../../../steering/dead-steps.ts'
+import type { DeadSelection, DeadStep } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { decodeCursor, encodeCursor } from './cursor.ts'
+import { scanOf } from './messages.ts'
+import { readsOf } from './shared-reads.ts'
 
 export const MAX_STEP_LETTERS = 1_000
 

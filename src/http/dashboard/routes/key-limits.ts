@@ -1,11 +1,11 @@
 /**
  * Lists the keys of a queue or a workflow that have limits of their own.
  */
-import { TURNS } from '../../../contract/reserved/names.js'
-import { onDriver } from '../../../diagnosis/open.js'
-import type { KeyLimitsPage } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { MAX_ROWS } from './messages.js'
+import { TURNS } from '../../../contract/reserved/names.ts'
+import { onDriver } from '../../../diagnosis/open.ts'
+import type { KeyLimitsPage } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { MAX_ROWS } from './messages.ts'
 
 interface Query {
   readonly key?: string

@@ -2,21 +2,21 @@
  * Shows the messages of a queue: a page of them, and one by its id.
  */
 
-import type { Enqueued } from '../../../contract/api/queue.js'
-import type { QueueStats } from '../../../contract/driver/driver.js'
-import { describeValue } from '../../../contract/errors/errors.js'
-import { adviseOnMessage } from '../../../diagnosis/advice.js'
-import { isMovedInStore } from '../../../diagnosis/dead/routed.js'
-import type { OpenQueue } from '../../../engine/store/open-queue.js'
-import { rerun } from '../../../queue/history.js'
-import { Scan } from '../../../steering/scan.js'
-import { Refusal } from '../../errors.js'
-import { insideOf } from '../../queues.js'
-import type { Kept, KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { decodeCursor, encodeCursor } from './cursor.js'
-import { noteCounts, readsOf } from './shared-reads.js'
-import { showListed, showWhole, type View } from './show.js'
+import type { Enqueued } from '../../../contract/api/queue.ts'
+import type { QueueStats } from '../../../contract/driver/driver.ts'
+import { describeValue } from '../../../contract/errors/errors.ts'
+import { adviseOnMessage } from '../../../diagnosis/advice.ts'
+import { isMovedInStore } from '../../../diagnosis/dead/routed.ts'
+import type { OpenQueue } from '../../../engine/store/open-queue.ts'
+import { rerun } from '../../../queue/history.ts'
+import { Scan } from '../../../steering/scan.ts'
+import { Refusal } from '../../errors.ts'
+import { insideOf } from '../../queues.ts'
+import type { Kept, KeyCount, Message, MessageDetail, MessagePage, MessageState } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { decodeCursor, encodeCursor } from './cursor.ts'
+import { noteCounts, readsOf } from './shared-reads.ts'
+import { showListed, showWhole, type View } from './show.ts'
 
 export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
 export const DEFAULT_ROWS = 50

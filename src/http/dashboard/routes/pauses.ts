@@ -1,12 +1,12 @@
 /**
  * Pauses and resumes a queue, a key or a workflow.
  */
-import { onRecords, onWorkflow } from '../../../diagnosis/open.js'
-import { endWaits } from '../../../queue/one-key.js'
-import { resumeSeen, type SeenPauses } from '../../../queue/resume.js'
-import { wakeRuns } from '../../../workflow/pause.js'
-import type { Resumed, ResumeRequest } from '../answers.js'
-import type { RouteContext } from '../route.js'
+import { onRecords, onWorkflow } from '../../../diagnosis/open.ts'
+import { endWaits } from '../../../queue/one-key.ts'
+import { resumeSeen, type SeenPauses } from '../../../queue/resume.ts'
+import { wakeRuns } from '../../../workflow/pause.ts'
+import type { Resumed, ResumeRequest } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
 
 export async function pause({ queue }: RouteContext, options: { key?: string }): Promise<{ paused: true }> {
   await (await queue()).pause(options)

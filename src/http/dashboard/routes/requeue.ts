@@ -2,24 +2,24 @@
  * The routes `count-dead`, `requeue-dead` and `purge-dead`. With `from` they work on the letters that have moved to another
  * queue, and with `payload` they repair one letter. `dead-steps.ts` does the rest.
  */
-import { Encoded, textOf } from '../../../contract/codecs/codec.js'
-import { describeValue } from '../../../contract/errors/errors.js'
-import { encodePayload, repairOwn } from '../../../queue/repair.js'
-import type { RoutedLetter } from '../../../queue/routed-letters.js'
-import { SendBack } from '../../../queue/send-back.js'
+import { Encoded, textOf } from '../../../contract/codecs/codec.ts'
+import { describeValue } from '../../../contract/errors/errors.ts'
+import { encodePayload, repairOwn } from '../../../queue/repair.ts'
+import type { RoutedLetter } from '../../../queue/routed-letters.ts'
+import { SendBack } from '../../../queue/send-back.ts'
 import {
   purgeLetter,
   type RoutedJob,
   type RoutedPosition,
   stepThroughRouted,
-} from '../../../steering/routed-letters.js'
-import { Refusal } from '../../errors.js'
-import { insideOf } from '../../queues.js'
-import type { DeadRequeue, DeadStep, RoutedSelection } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { decodeCursor, encodeCursor } from './cursor.js'
-import { MAX_STEP_LETTERS, takeStep } from './dead-steps.js'
-import { readsOf } from './shared-reads.js'
+} from '../../../steering/routed-letters.ts'
+import { Refusal } from '../../errors.ts'
+import { insideOf } from '../../queues.ts'
+import type { DeadRequeue, DeadStep, RoutedSelection } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { decodeCursor, encodeCursor } from './cursor.ts'
+import { MAX_STEP_LETTERS, takeStep } from './dead-steps.ts'
+import { readsOf } from './shared-reads.ts'
 
 export async function countDead(context: RouteContext, selection: RoutedSelection): Promise<DeadStep> {
   const { from } = selection

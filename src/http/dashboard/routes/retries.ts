@@ -4,19 +4,19 @@
  * A change names each retry with its `dueAt`, and takes no cursor. A retry that fails again could come once more behind any cursor.
  */
 
-import type { RetryEnd } from '../../../contract/driver/waiting-retries.js'
-import { InvalidOptionError } from '../../../contract/errors/errors.js'
-import { duration, integer, name, type Rule } from '../../../contract/validation/check-options.js'
-import { readLetterLimit } from '../../../steering/confirmed-retries.js'
-import { chooseRetries, endChosenRetries } from '../../../steering/retries.js'
-import type { Scan } from '../../../steering/scan.js'
-import type { EndedRetries, ListedRetries, RetryGroups, RetryList, RetryQuery } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { decodeCursor, encodeCursor } from './cursor.js'
-import { MAX_STEP_LETTERS } from './dead-steps.js'
-import { ALL_GROUPS, MAX_ROWS, scanOf, shareScan } from './messages.js'
-import { readsOf } from './shared-reads.js'
-import { showListed, type View } from './show.js'
+import type { RetryEnd } from '../../../contract/driver/waiting-retries.ts'
+import { InvalidOptionError } from '../../../contract/errors/errors.ts'
+import { duration, integer, name, type Rule } from '../../../contract/validation/check-options.ts'
+import { readLetterLimit } from '../../../steering/confirmed-retries.ts'
+import { chooseRetries, endChosenRetries } from '../../../steering/retries.ts'
+import type { Scan } from '../../../steering/scan.ts'
+import type { EndedRetries, ListedRetries, RetryGroups, RetryList, RetryQuery } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { decodeCursor, encodeCursor } from './cursor.ts'
+import { MAX_STEP_LETTERS } from './dead-steps.ts'
+import { ALL_GROUPS, MAX_ROWS, scanOf, shareScan } from './messages.ts'
+import { readsOf } from './shared-reads.ts'
+import { showListed, type View } from './show.ts'
 
 export const seenRetries: Rule = (value, field) => {
   if (!Array.isArray(value) || value.length > MAX_STEP_LETTERS)

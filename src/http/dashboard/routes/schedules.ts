@@ -2,16 +2,16 @@
  * Lists the schedules of a store, pauses and resumes one, and runs one now.
  */
 
-import type { Enqueued } from '../../../contract/api/queue.js'
-import { describeValue, InvalidOptionError } from '../../../contract/errors/errors.js'
-import { SCHEDULES } from '../../../contract/reserved/names.js'
-import { headlineOf } from '../../../diagnosis/errors.js'
-import { type ListedSchedule, Schedules } from '../../../workflow/index.js'
-import { Refusal } from '../../errors.js'
-import type { Resumed, ScheduleList } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { answerOfResume } from './pauses.js'
-import { noteCounts, readsOf } from './shared-reads.js'
+import type { Enqueued } from '../../../contract/api/queue.ts'
+import { describeValue, InvalidOptionError } from '../../../contract/errors/errors.ts'
+import { SCHEDULES } from '../../../contract/reserved/names.ts'
+import { headlineOf } from '../../../diagnosis/errors.ts'
+import { type ListedSchedule, Schedules } from '../../../workflow/index.ts'
+import { Refusal } from '../../errors.ts'
+import type { Resumed, ScheduleList } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { answerOfResume } from './pauses.ts'
+import { noteCounts, readsOf } from './shared-reads.ts'
 
 type Row = ScheduleList['schedules'][number]
 

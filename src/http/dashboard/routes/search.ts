@@ -1,17 +1,17 @@
 /**
  * Searches the messages of a queue, one bounded step with each request. The cursor holds all state of a search.
  */
-import { originOf } from '../../../contract/reserved/origin.js'
-import { LETTER_STATES } from '../../../diagnosis/dead/routed.js'
-import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.js'
-import { mentions } from '../../../queue/mentions.js'
-import type { Scan, Stored } from '../../../steering/scan.js'
-import { type Position, startOf, Walk } from '../../../steering/walk.js'
-import type { Message, MessageState, SearchResult } from '../answers.js'
-import type { RouteContext } from '../route.js'
-import { decodeCursor, encodeCursor } from './cursor.js'
-import { keyOf, MAX_ROWS, type PageQuery, STATES, shareScan } from './messages.js'
-import { lastErrorOf, showListed } from './show.js'
+import { originOf } from '../../../contract/reserved/origin.ts'
+import { LETTER_STATES } from '../../../diagnosis/dead/routed.ts'
+import { type ErrorFilter, fitsError } from '../../../diagnosis/matching.ts'
+import { mentions } from '../../../queue/mentions.ts'
+import type { Scan, Stored } from '../../../steering/scan.ts'
+import { type Position, startOf, Walk } from '../../../steering/walk.ts'
+import type { Message, MessageState, SearchResult } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
+import { decodeCursor, encodeCursor } from './cursor.ts'
+import { keyOf, MAX_ROWS, type PageQuery, STATES, shareScan } from './messages.ts'
+import { lastErrorOf, showListed } from './show.ts'
 
 interface SearchQuery extends ErrorFilter, PageQuery {
   readonly origin?: string

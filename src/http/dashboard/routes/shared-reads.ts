@@ -5,11 +5,11 @@
  * The dashboard polls each view, so a quick one follows the store. A kept answer is marked as stale when the store's counts have changed.
  */
 import { abortable } from 'abort-controller-x'
-import type { QueueStats } from '../../../contract/driver/driver.js'
-import { onDriver } from '../../../diagnosis/open.js'
-import { Refusal } from '../../errors.js'
-import type { Kept } from '../answers.js'
-import type { RouteContext } from '../route.js'
+import type { QueueStats } from '../../../contract/driver/driver.ts'
+import { onDriver } from '../../../diagnosis/open.ts'
+import { Refusal } from '../../errors.ts'
+import type { Kept } from '../answers.ts'
+import type { RouteContext } from '../route.ts'
 
 /**
  * The number of searches, groupings and listings that run at once, each with a page of payloads. One more gets status 429.

@@ -3,16 +3,16 @@
  */
 import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
-import { asBuffer, storedJson } from '../../../contract/codecs/codec.js'
-import { originIn } from '../../../diagnosis/dead/routed.js'
-import { headlineOf } from '../../../diagnosis/errors.js'
-import type { SeenClaim } from '../../../diagnosis/evidence.js'
-import { newestErrorOf } from '../../../diagnosis/outage.js'
-import { describeParts } from '../../../diagnosis/parts.js'
-import { advancedIn } from '../../../engine/store/stored-cursor.js'
-import { resultErrorIn } from '../../../engine/store/stored-result.js'
-import type { Stored } from '../../../steering/scan.js'
-import type { Content, Message, QueueHistory } from '../answers.js'
+import { asBuffer, storedJson } from '../../../contract/codecs/codec.ts'
+import { originIn } from '../../../diagnosis/dead/routed.ts'
+import { headlineOf } from '../../../diagnosis/errors.ts'
+import type { SeenClaim } from '../../../diagnosis/evidence.ts'
+import { newestErrorOf } from '../../../diagnosis/outage.ts'
+import { describeParts } from '../../../diagnosis/parts.ts'
+import { advancedIn } from '../../../engine/store/stored-cursor.ts'
+import { resultErrorIn } from '../../../engine/store/stored-result.ts'
+import type { Stored } from '../../../steering/scan.ts'
+import type { Content, Message, QueueHistory } from '../answers.ts'
 
 /** The size of a payload in a list. A longer one is truncated, and marked as such. @limit The dashboard */
 const MAX_LISTED_BYTES = 256

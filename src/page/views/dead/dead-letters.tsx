@@ -2,21 +2,21 @@
  * The dead letters of one queue, grouped by their error. With `error` in the address, one group and its letters. With
  * `search`, the letters that contain a text.
  */
-import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.js'
-import { LinkButton, SearchField } from '../../parts/controls.js'
-import { Card, Heading } from '../../parts/layout.js'
-import { Empty, Loaded, NoneFound } from '../../parts/states.js'
-import { Text } from '../../parts/text.js'
-import { useAbout } from '../../state/about.js'
-import { goTo } from '../../state/navigation.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links, type Query, trailTo, urlOf } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
-import { UNREAD_HOLDERS } from '../../text/letters.js'
-import { queueTitle, quoted } from '../../text/names.js'
-import { Found } from '../messages/found.js'
-import { BulkButtons, Group, selectionOf } from './group.js'
-import { HeldCard, OtherHomes, RoutedCard } from './routed.js'
+import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.ts'
+import { LinkButton, SearchField } from '../../parts/controls.tsx'
+import { Card, Heading } from '../../parts/layout.tsx'
+import { Empty, Loaded, NoneFound } from '../../parts/states.tsx'
+import { Text } from '../../parts/text.tsx'
+import { useAbout } from '../../state/about.ts'
+import { goTo } from '../../state/navigation.ts'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links, type Query, trailTo, urlOf } from '../../text/address.ts'
+import { count, counted } from '../../text/format.ts'
+import { UNREAD_HOLDERS } from '../../text/letters.ts'
+import { queueTitle, quoted } from '../../text/names.ts'
+import { Found } from '../messages/found.tsx'
+import { BulkButtons, Group, selectionOf } from './group.tsx'
+import { HeldCard, OtherHomes, RoutedCard } from './routed.tsx'
 
 export function DeadLettersView({ queue, query }: { queue: string; query: Query }) {
   const { error, origin, search } = query

@@ -1,15 +1,15 @@
 /** The queues that have dead letters, their own or routed ones. */
-import type { Overview, QueueSummary } from '../../../http/dashboard/answers.js'
-import { LinkButton } from '../../parts/controls.js'
-import { Heading } from '../../parts/layout.js'
-import { Loaded, NoneFound } from '../../parts/states.js'
-import { Table } from '../../parts/table.js'
-import { DeadCount, NameLink, None, Text } from '../../parts/text.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links } from '../../text/address.js'
-import { counted } from '../../text/format.js'
-import { deadOf, UNREAD_HOLDERS } from '../../text/letters.js'
-import { queueTitle } from '../../text/names.js'
+import type { Overview, QueueSummary } from '../../../http/dashboard/answers.ts'
+import { LinkButton } from '../../parts/controls.tsx'
+import { Heading } from '../../parts/layout.tsx'
+import { Loaded, NoneFound } from '../../parts/states.tsx'
+import { Table } from '../../parts/table.tsx'
+import { DeadCount, NameLink, None, Text } from '../../parts/text.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links } from '../../text/address.ts'
+import { counted } from '../../text/format.ts'
+import { deadOf, UNREAD_HOLDERS } from '../../text/letters.ts'
+import { queueTitle } from '../../text/names.ts'
 
 export function DeadQueuesView() {
   const answer = useAnswer<Overview>('queues')

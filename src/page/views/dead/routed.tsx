@@ -1,13 +1,13 @@
 /** The letters that `deadLetter({ to })` has moved: in the view of the queue that holds them, and of their first. */
-import type { DeadGroups, RoutedLetters } from '../../../http/dashboard/answers.js'
-import { Card } from '../../parts/layout.js'
-import { Loaded, NoneFound } from '../../parts/states.js'
-import { Text } from '../../parts/text.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links, urlOf } from '../../text/address.js'
-import { counted } from '../../text/format.js'
-import { queueTitle, quoted } from '../../text/names.js'
-import { BulkButtons, Group, selectionOf } from './group.js'
+import type { DeadGroups, RoutedLetters } from '../../../http/dashboard/answers.ts'
+import { Card } from '../../parts/layout.tsx'
+import { Loaded, NoneFound } from '../../parts/states.tsx'
+import { Text } from '../../parts/text.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links, urlOf } from '../../text/address.ts'
+import { counted } from '../../text/format.ts'
+import { queueTitle, quoted } from '../../text/names.ts'
+import { BulkButtons, Group, selectionOf } from './group.tsx'
 
 interface RoutedCardProps {
   title: string

@@ -3,14 +3,14 @@
  * several requests is too costly to poll, so it only says when the queue has changed.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.js'
-import { Button } from '../../parts/controls.js'
-import { Loaded, NoneFound } from '../../parts/states.js'
-import { changes, readAgain, staleAnswers } from '../../state/live.js'
-import { useAnswer, useTally } from '../../state/use-answer.js'
-import { urlOf } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
-import { MessageTable, rowKeyOf } from './table.js'
+import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'
+import { Button } from '../../parts/controls.tsx'
+import { Loaded, NoneFound } from '../../parts/states.tsx'
+import { changes, readAgain, staleAnswers } from '../../state/live.ts'
+import { useAnswer, useTally } from '../../state/use-answer.ts'
+import { urlOf } from '../../text/address.ts'
+import { count, counted } from '../../text/format.ts'
+import { MessageTable, rowKeyOf } from './table.tsx'
 
 interface FoundProps {
   queue: string

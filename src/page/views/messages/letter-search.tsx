@@ -1,10 +1,10 @@
 /** Finds a routed letter by the id that the user knows. The queue that holds the letter has it under another id. */
-import type { QueueHistory, SearchResult } from '../../../http/dashboard/answers.js'
-import { Card } from '../../parts/layout.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links, urlOf } from '../../text/address.js'
-import { queueTitle, quoted } from '../../text/names.js'
-import { Found } from './found.js'
+import type { QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'
+import { Card } from '../../parts/layout.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links, urlOf } from '../../text/address.ts'
+import { queueTitle, quoted } from '../../text/names.ts'
+import { Found } from './found.tsx'
 
 interface LetterSearchProps {
   /** The first queue of the letter, or the queue that holds it. */

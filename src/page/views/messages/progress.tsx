@@ -1,9 +1,9 @@
 /** How far the work on a message is. */
-import { isPartsProgress } from '../../../contract/reserved/parts-progress.js'
-import { escaped } from '../../../contract/text/safe-text.js'
-import type { Content, Message } from '../../../http/dashboard/answers.js'
-import { None } from '../../parts/text.js'
-import { shareOf } from '../../text/progress.js'
+import { isPartsProgress } from '../../../contract/reserved/parts-progress.ts'
+import { escaped } from '../../../contract/text/safe-text.ts'
+import type { Content, Message } from '../../../http/dashboard/answers.ts'
+import { None } from '../../parts/text.tsx'
+import { shareOf } from '../../text/progress.ts'
 
 /** A table's cell. It wraps, because the numbers often come last. The handler's own progress replaces the count of parts. */
 export function Progress({ progress, parts }: Pick<Message, 'progress' | 'parts'>) {

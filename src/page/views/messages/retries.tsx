@@ -1,15 +1,15 @@
 /** The messages that wait for a retry, grouped by their last error. */
 import { useEffect, useLayoutEffect } from 'preact/hooks'
-import type { RetryCount } from '../../../contract/driver/waiting-retries.js'
-import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.js'
-import { confirmRetries } from '../../dialogs/confirm.js'
-import { Action } from '../../parts/controls.js'
-import { Empty, Loaded } from '../../parts/states.js'
-import { Text, When } from '../../parts/text.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { urlOf } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
-import { MessageLink } from './table.js'
+import type { RetryCount } from '../../../contract/driver/waiting-retries.ts'
+import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.ts'
+import { confirmRetries } from '../../dialogs/confirm.tsx'
+import { Action } from '../../parts/controls.tsx'
+import { Empty, Loaded } from '../../parts/states.tsx'
+import { Text, When } from '../../parts/text.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { urlOf } from '../../text/address.ts'
+import { count, counted } from '../../text/format.ts'
+import { MessageLink } from './table.tsx'
 
 /** `onCount` gets the number that the list shows, and `undefined` when it shows none any more. */
 export function Retries({ queue, onCount }: { queue: string; onCount: (count: RetryCount | undefined) => void }) {

@@ -1,15 +1,15 @@
 /** A list of messages. */
 import { useRef } from 'preact/hooks'
-import type { Message, MessageState } from '../../../http/dashboard/answers.js'
-import { Table } from '../../parts/table.js'
-import { Badge, NameLink, Snippet, When } from '../../parts/text.js'
-import { useAbout } from '../../state/about.js'
-import { links } from '../../text/address.js'
-import { count } from '../../text/format.js'
-import { MESSAGE_STATES } from '../../text/labels.js'
-import { asShown, nameOfMessage } from '../../text/letters.js'
-import { queueTitle } from '../../text/names.js'
-import { Progress } from './progress.js'
+import type { Message, MessageState } from '../../../http/dashboard/answers.ts'
+import { Table } from '../../parts/table.tsx'
+import { Badge, NameLink, Snippet, When } from '../../parts/text.tsx'
+import { useAbout } from '../../state/about.ts'
+import { links } from '../../text/address.ts'
+import { count } from '../../text/format.ts'
+import { MESSAGE_STATES } from '../../text/labels.ts'
+import { asShown, nameOfMessage } from '../../text/letters.ts'
+import { queueTitle } from '../../text/names.ts'
+import { Progress } from './progress.tsx'
 
 const INSTANTS = {
   ready: ['Enqueued', 'enqueuedAt'],

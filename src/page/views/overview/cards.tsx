@@ -1,13 +1,13 @@
 /** The first workflows and schedules. Each has a view with all, so the queues below stay near. */
-import type { ScheduleList, WorkflowSummary } from '../../../http/dashboard/answers.js'
-import { LinkButton } from '../../parts/controls.js'
-import { Card } from '../../parts/layout.js'
-import { Loaded } from '../../parts/states.js'
-import type { Answer } from '../../state/use-answer.js'
-import { links } from '../../text/address.js'
-import { count } from '../../text/format.js'
-import { type Schedule, Schedules, troubleOf } from '../schedules.js'
-import { troubledFirst, WorkflowTable } from '../workflows/table.js'
+import type { ScheduleList, WorkflowSummary } from '../../../http/dashboard/answers.ts'
+import { LinkButton } from '../../parts/controls.tsx'
+import { Card } from '../../parts/layout.tsx'
+import { Loaded } from '../../parts/states.tsx'
+import type { Answer } from '../../state/use-answer.ts'
+import { links } from '../../text/address.ts'
+import { count } from '../../text/format.ts'
+import { type Schedule, Schedules, troubleOf } from '../schedules.tsx'
+import { troubledFirst, WorkflowTable } from '../workflows/table.tsx'
 
 const WORKFLOW_ROWS = 10
 const SCHEDULE_ROWS = 5

@@ -1,6 +1,6 @@
 /** Puts the queues and workflows of the overview in order: the gravest first, and each group under its topic. */
-import type { Overview, QueueSummary, WorkflowSummary } from '../../../http/dashboard/answers.js'
-import type { AnyFinding } from '../../text/labels.js'
+import type { Overview, QueueSummary, WorkflowSummary } from '../../../http/dashboard/answers.ts'
+import type { AnyFinding } from '../../text/labels.ts'
 
 export interface Entry {
   readonly kind: 'queue' | 'workflow'

@@ -1,17 +1,17 @@
 /** The rows of the overview. Each has its counters on the first line, and its findings below. */
 
 import { Fragment } from 'preact'
-import { bannersOf } from '../../../diagnosis/banners.js'
-import type { QueueSummary } from '../../../http/dashboard/answers.js'
-import { labelOf, Statement, Statements } from '../../parts/findings.js'
-import { Icon } from '../../parts/icon.js'
-import { Sparkline } from '../../parts/sparkline.js'
-import { Age, Count, DeadCount, NameLink, Text } from '../../parts/text.js'
-import { links } from '../../text/address.js'
-import { sentence } from '../../text/format.js'
-import type { Label } from '../../text/labels.js'
-import { deadOf } from '../../text/letters.js'
-import { type Entry, isTroubled } from './order.js'
+import { bannersOf } from '../../../diagnosis/banners.ts'
+import type { QueueSummary } from '../../../http/dashboard/answers.ts'
+import { labelOf, Statement, Statements } from '../../parts/findings.tsx'
+import { Icon } from '../../parts/icon.tsx'
+import { Sparkline } from '../../parts/sparkline.tsx'
+import { Age, Count, DeadCount, NameLink, Text } from '../../parts/text.tsx'
+import { links } from '../../text/address.ts'
+import { sentence } from '../../text/format.ts'
+import type { Label } from '../../text/labels.ts'
+import { deadOf } from '../../text/letters.ts'
+import { type Entry, isTroubled } from './order.ts'
 
 const COUNTER_TITLES = ['Ready', 'Oldest', 'Claimed', 'Delayed', 'Dead']
 

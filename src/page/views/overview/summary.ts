@@ -1,8 +1,8 @@
 /** The sentence below the heading of the overview. */
-import type { Overview } from '../../../http/dashboard/answers.js'
-import { count, counted } from '../../text/format.js'
-import type { AnyFinding } from '../../text/labels.js'
-import { needsAttention, troubledWorkflows } from './order.js'
+import type { Overview } from '../../../http/dashboard/answers.ts'
+import { count, counted } from '../../text/format.ts'
+import type { AnyFinding } from '../../text/labels.ts'
+import { needsAttention, troubledWorkflows } from './order.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 

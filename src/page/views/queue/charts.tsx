@@ -1,7 +1,7 @@
-import type { QueueHistory } from '../../../http/dashboard/answers.js'
-import { Chart, type Scale } from '../../parts/chart.js'
-import { count, duration, exactDuration, rate, shortCount } from '../../text/format.js'
-import { latestRate } from './rates.js'
+import type { QueueHistory } from '../../../http/dashboard/answers.ts'
+import { Chart, type Scale } from '../../parts/chart.tsx'
+import { count, duration, exactDuration, rate, shortCount } from '../../text/format.ts'
+import { latestRate } from './rates.ts'
 
 const ROUND_NUMBERS = Array.from({ length: 10 }, (_, power) => [1, 2, 5].map((digit) => digit * 10 ** power)).flat()
 const ROUND_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 43_200]

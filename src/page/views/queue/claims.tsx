@@ -1,12 +1,12 @@
-import type { QueueHistory } from '../../../http/dashboard/answers.js'
-import { Card } from '../../parts/layout.js'
-import { Empty } from '../../parts/states.js'
-import { Table } from '../../parts/table.js'
-import { Snippet, When } from '../../parts/text.js'
-import { useAbout } from '../../state/about.js'
-import { count } from '../../text/format.js'
-import { Progress } from '../messages/progress.js'
-import { MessageLink } from '../messages/table.js'
+import type { QueueHistory } from '../../../http/dashboard/answers.ts'
+import { Card } from '../../parts/layout.tsx'
+import { Empty } from '../../parts/states.tsx'
+import { Table } from '../../parts/table.tsx'
+import { Snippet, When } from '../../parts/text.tsx'
+import { useAbout } from '../../state/about.ts'
+import { count } from '../../text/format.ts'
+import { Progress } from '../messages/progress.tsx'
+import { MessageLink } from '../messages/table.tsx'
 
 /** The card has room for so many rows, and keeps its height. The list of messages has the others. */
 const ROWS = 5

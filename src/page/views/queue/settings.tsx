@@ -1,6 +1,6 @@
-import type { SharedSettings } from '../../../contract/driver/driver.js'
-import { Card, Facts } from '../../parts/layout.js'
-import { count, counted, exactDuration, size } from '../../text/format.js'
+import type { SharedSettings } from '../../../contract/driver/driver.ts'
+import { Card, Facts } from '../../parts/layout.tsx'
+import { count, counted, exactDuration, size } from '../../text/format.ts'
 
 /** The settings that all processes of a queue share. The rare ones show only if they are set. */
 export function Settings({ settings, trimmed }: { settings: SharedSettings; trimmed: number | undefined }) {

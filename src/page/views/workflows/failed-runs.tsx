@@ -1,14 +1,14 @@
 /** The failed runs of a workflow by error, each group with a button that retries it. */
 import type { JSX } from 'preact'
-import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.js'
-import { confirmRetryRuns } from '../../dialogs/confirm.js'
-import { Action, LinkButton } from '../../parts/controls.js'
-import { Card } from '../../parts/layout.js'
-import { Loaded, Problem } from '../../parts/states.js'
-import { NameLink, Text, When } from '../../parts/text.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links, urlOf } from '../../text/address.js'
-import { count, counted } from '../../text/format.js'
+import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.ts'
+import { confirmRetryRuns } from '../../dialogs/confirm.tsx'
+import { Action, LinkButton } from '../../parts/controls.tsx'
+import { Card } from '../../parts/layout.tsx'
+import { Loaded, Problem } from '../../parts/states.tsx'
+import { NameLink, Text, When } from '../../parts/text.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links, urlOf } from '../../text/address.ts'
+import { count, counted } from '../../text/format.ts'
 
 /** More groups would push the runs off the screen. */
 const BRIEF_GROUPS = 3

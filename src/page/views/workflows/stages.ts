@@ -1,4 +1,4 @@
-import type { StepStatus } from '../../../workflow/index.js'
+import type { StepStatus } from '../../../workflow/index.ts'
 
 /**
  * Puts the steps of a run into stages, in the order in which they began. The steps of one stage were all open at one instant.

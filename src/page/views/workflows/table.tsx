@@ -1,10 +1,10 @@
 /** Workflows with the numbers of their runs. The table has the grid of the queues, so the numbers of both stand in line. */
-import type { RunTally, WorkflowSummary } from '../../../http/dashboard/answers.js'
-import { labelOf, Statements } from '../../parts/findings.js'
-import { Icon } from '../../parts/icon.js'
-import { Count, NameLink, None, When } from '../../parts/text.js'
-import { links } from '../../text/address.js'
-import { count } from '../../text/format.js'
+import type { RunTally, WorkflowSummary } from '../../../http/dashboard/answers.ts'
+import { labelOf, Statements } from '../../parts/findings.tsx'
+import { Icon } from '../../parts/icon.tsx'
+import { Count, NameLink, None, When } from '../../parts/text.tsx'
+import { links } from '../../text/address.ts'
+import { count } from '../../text/format.ts'
 
 type Column = keyof RunTally['counts']
 

@@ -1,13 +1,13 @@
 /** All workflows, the troubled ones first. */
-import type { Overview } from '../../../http/dashboard/answers.js'
-import { SearchField } from '../../parts/controls.js'
-import { Heading } from '../../parts/layout.js'
-import { Empty, Loaded } from '../../parts/states.js'
-import { goTo } from '../../state/navigation.js'
-import { useAnswer } from '../../state/use-answer.js'
-import { links, type Query } from '../../text/address.js'
-import { RunSearch } from './run-search.js'
-import { troubledFirst, WorkflowTable } from './table.js'
+import type { Overview } from '../../../http/dashboard/answers.ts'
+import { SearchField } from '../../parts/controls.tsx'
+import { Heading } from '../../parts/layout.tsx'
+import { Empty, Loaded } from '../../parts/states.tsx'
+import { goTo } from '../../state/navigation.ts'
+import { useAnswer } from '../../state/use-answer.ts'
+import { links, type Query } from '../../text/address.ts'
+import { RunSearch } from './run-search.tsx'
+import { troubledFirst, WorkflowTable } from './table.tsx'
 
 export function useWorkflows() {
   return useAnswer<Pick<Overview, 'workflows'>>('workflows')

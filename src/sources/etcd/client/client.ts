@@ -11,11 +11,11 @@
  *   proto-files.ts  lets the package load in a bundle
  */
 import type { Etcd3, ICompare, IKeyValue, IOptions, IRequestOp } from 'etcd3'
-import type { Clock } from '../../../contract/runtime/clock.js'
-import { Cluster } from './cluster.js'
-import type { CallOptions } from './member.js'
-import { flattened, nested } from './nesting.js'
-import { Watch } from './watch.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
+import { Cluster } from './cluster.ts'
+import type { CallOptions } from './member.ts'
+import { flattened, nested } from './nesting.ts'
+import { Watch } from './watch.ts'
 
 export interface Get {
   readonly get: string

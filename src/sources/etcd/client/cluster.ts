@@ -5,11 +5,11 @@
  * in every few calls.
  */
 import type { Etcd3, IOptions } from 'etcd3'
-import type { Clock } from '../../../contract/runtime/clock.js'
-import { asBackendError, isLasting, isTimeout, isUnconnected } from './errors.js'
-import { Member, type Send } from './member.js'
-import { optionsOfMembers } from './options.js'
-import { Silence } from './silence.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
+import { asBackendError, isLasting, isTimeout, isUnconnected } from './errors.ts'
+import { Member, type Send } from './member.ts'
+import { optionsOfMembers } from './options.ts'
+import { Silence } from './silence.ts'
 
 const DEADLINE_MS = 2_000
 /** The deadline when there is another member to try. */

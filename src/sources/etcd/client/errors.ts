@@ -4,7 +4,7 @@
  * A `BackendError` ends a source. So only the refusals that this file lists become one, and every other text counts as an
  * outage. The texts are those of `rpctypes/error.go` in etcd 3.4 to 3.6, and of grpc-js.
  */
-import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.js'
+import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.ts'
 
 const NO_SPACE = /database space exceeded/
 const LEASE_GONE = /requested lease not found/

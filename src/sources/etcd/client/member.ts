@@ -5,7 +5,7 @@
  * complaints about a token. So this class logs in, and adds the token to each call.
  */
 import type { Etcd3, IOptions, KVClient } from 'etcd3'
-import { isAuthOff, isStaleToken, isTimeout } from './errors.js'
+import { isAuthOff, isStaleToken, isTimeout } from './errors.ts'
 
 export type CallOptions = NonNullable<Parameters<KVClient['txn']>[1]>
 type Interceptor = NonNullable<CallOptions['interceptors']>[number]

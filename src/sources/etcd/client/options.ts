@@ -6,7 +6,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { IOptions } from 'etcd3'
-import { InvalidOptionError } from '../../../contract/errors/errors.js'
+import { InvalidOptionError } from '../../../contract/errors/errors.ts'
 
 /** Our clients copy only the caller's gRPC options for names, TLS, proxies and traces. */
 const TAKEN_OVER = /ssl_target_name|authority|user_agent|http_proxy|http_connect|dns_|tls_|channelz/

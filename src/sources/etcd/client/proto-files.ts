@@ -3,7 +3,7 @@
  * bundle has none of them, and a file tracer finds only the first.
  */
 import fs from 'node:fs'
-import { PROTO_TEXTS } from './proto-texts.js'
+import { PROTO_TEXTS } from './proto-texts.ts'
 
 /** Runs `load`, and answers its reads of these files from our copy. No other code runs meanwhile, because `load` is synchronous. */
 export function withProtoFiles<T>(load: () => T): T {

@@ -4,8 +4,8 @@
  * A call keeps the process alive, and the package `etcd3` does so for another second after one that has found no connection.
  * Without a common gap, the repeats of several queues and leases would keep it alive until etcd answers.
  */
-import type { Clock } from '../../../contract/runtime/clock.js'
-import { isLasting } from './errors.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
+import { isLasting } from './errors.ts'
 
 /** A shorter silence may be a failover, and an ack still waits. So its repeats go at once. */
 const LONG_MS = 5_000

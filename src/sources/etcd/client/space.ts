@@ -5,7 +5,7 @@ import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
 import { text } from 'node:stream/consumers'
 import type { IOptions } from 'etcd3'
-import type { StoreSpace } from '../../../contract/driver/space.js'
+import type { StoreSpace } from '../../../contract/driver/space.ts'
 
 const TIMEOUT_MS = 2_000
 const REMEDY =

@@ -5,8 +5,8 @@
  */
 import type { EventEmitter } from 'node:events'
 import type { Etcd3, IDuplexStream, IEvent, IWatchCreateRequest, IWatchRequest, IWatchResponse } from 'etcd3'
-import type { Cluster } from './cluster.js'
-import type { CallOptions } from './member.js'
+import type { Cluster } from './cluster.ts'
+import type { CallOptions } from './member.ts'
 
 interface Listener {
   onStart(): void

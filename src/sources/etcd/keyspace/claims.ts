@@ -7,9 +7,9 @@
  *
  * A token is `holder.fence.secret`. A claim that 0.2.0 has stored has no secret.
  */
-import { jumpedMs } from '../../backend/store-clock.js'
-import type { ClaimRecord, Message } from '../../lifecycle/message.js'
-import type { Plan } from '../plan.js'
+import { jumpedMs } from '../../backend/store-clock.ts'
+import type { ClaimRecord, Message } from '../../lifecycle/message.ts'
+import type { Plan } from '../plan.ts'
 import {
   type ClaimRow,
   decodeHolder,
@@ -19,8 +19,8 @@ import {
   type HolderRecord,
   type Keys,
   ownClaimsIn,
-} from '../records.js'
-import { Progress } from './progress.js'
+} from '../records.ts'
+import { Progress } from './progress.ts'
 
 // The record and a message of 1 MiB then fit one transaction.
 /**

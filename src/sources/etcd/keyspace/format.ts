@@ -1,9 +1,9 @@
 /**
  * Notices the format of an older release, and applies the additions to today's. `docs/formats.md` says what an addition may do.
  */
-import type { Counters } from '../../lifecycle/counters.js'
-import type { Plan } from '../plan.js'
-import { isOldValue, type Keys } from '../records.js'
+import type { Counters } from '../../lifecycle/counters.ts'
+import type { Plan } from '../plan.ts'
+import { isOldValue, type Keys } from '../records.ts'
 
 /** An addition writes through the plan, so it is stored together with its count or not at all. */
 export type Addition = (plan: Plan, keys: Keys) => void

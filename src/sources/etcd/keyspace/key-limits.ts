@@ -5,12 +5,12 @@
  *
  * The head counts these records, so a queue without any never looks for one.
  */
-import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.js'
-import type { Counters } from '../../lifecycle/counters.js'
-import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
-import type { Plan } from '../plan.js'
-import { decode, encode, endOf, type Keys } from '../records.js'
-import { checkRate } from '../setting-limits.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.ts'
+import type { Counters } from '../../lifecycle/counters.ts'
+import type { KeyLimitStore } from '../../lifecycle/key-limits.ts'
+import type { Plan } from '../plan.ts'
+import { decode, encode, endOf, type Keys } from '../records.ts'
+import { checkRate } from '../setting-limits.ts'
 
 export class KeyLimitRecords implements KeyLimitStore {
   /** The plan must then write the head. Otherwise a rival could still commit a claim under the old limits. */

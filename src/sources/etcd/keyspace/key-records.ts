@@ -6,15 +6,15 @@
  *
  * The digest of a key has a fixed length and no slash, so the rows of two keys never mix.
  */
-import { bookKeyOf } from '../../../contract/driver/bookings.js'
-import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.js'
-import type { Message } from '../../lifecycle/message.js'
-import { AGEING_RANK, positionIn } from '../../lifecycle/order.js'
-import { awaitsFirstTry } from '../../lifecycle/room.js'
-import type { KeyValue } from '../client/client.js'
-import type { Plan, Whereabouts } from '../plan.js'
-import { blankMessage, decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.js'
-import { likelyPlaces, type Messages } from './messages.js'
+import { bookKeyOf } from '../../../contract/driver/bookings.ts'
+import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.ts'
+import type { Message } from '../../lifecycle/message.ts'
+import { AGEING_RANK, positionIn } from '../../lifecycle/order.ts'
+import { awaitsFirstTry } from '../../lifecycle/room.ts'
+import type { KeyValue } from '../client/client.ts'
+import type { Plan, Whereabouts } from '../plan.ts'
+import { blankMessage, decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.ts'
+import { likelyPlaces, type Messages } from './messages.ts'
 
 /** About the size of a new record, without its key. */
 const NEW_RECORD_BYTES = 250

@@ -1,7 +1,7 @@
-import { type Message, NEVER } from '../../lifecycle/message.js'
-import type { QueueStore } from '../../lifecycle/queue-store.js'
-import type { Plan, Whereabouts } from '../plan.js'
-import { decode, decodeMessage, type EndedPage, encode, endOf, type Head, type Keys } from '../records.js'
+import { type Message, NEVER } from '../../lifecycle/message.ts'
+import type { QueueStore } from '../../lifecycle/queue-store.ts'
+import type { Plan, Whereabouts } from '../plan.ts'
+import { decode, decodeMessage, type EndedPage, encode, endOf, type Head, type Keys } from '../records.ts'
 
 /** About how many outcomes one transaction deletes. */
 const FORGOTTEN_AT_ONCE = 500

@@ -5,8 +5,8 @@
  * a key of its own, which hangs on the lease of the claim: a process of an earlier release ends claims without deleting it.
  */
 import { createHash } from 'node:crypto'
-import type { Plan } from '../plan.js'
-import type { ClaimRow, Keys } from '../records.js'
+import type { Plan } from '../plan.ts'
+import type { ClaimRow, Keys } from '../records.ts'
 
 const SHORT_BYTES = 256
 /** A record of this size takes no more progress, because it needs its room for claims. */

@@ -1,8 +1,8 @@
-import { timeoutOf } from '../../../contract/reserved/names.js'
-import { type Message, NEVER } from '../../lifecycle/message.js'
-import type { QueueStore } from '../../lifecycle/queue-store.js'
-import type { Plan } from '../plan.js'
-import { decode, encode, endOf, type Head, type Keys } from '../records.js'
+import { timeoutOf } from '../../../contract/reserved/names.ts'
+import { type Message, NEVER } from '../../lifecycle/message.ts'
+import type { QueueStore } from '../../lifecycle/queue-store.ts'
+import type { Plan } from '../plan.ts'
+import { decode, encode, endOf, type Head, type Keys } from '../records.ts'
 
 const FORGOTTEN_AT_ONCE = 20
 

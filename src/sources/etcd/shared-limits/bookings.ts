@@ -2,15 +2,15 @@
  * One shared limit. Each of its keys is one record, which a process changes by a compare and a put. `lifecycle/bookings.ts` has the rule,
  * and `clocks.ts` the time.
  */
-import type { BookReply, BookRequest } from '../../../contract/driver/bookings.js'
-import { BackendUnavailableError } from '../../../contract/errors/errors.js'
-import { type Clock, sleep } from '../../../contract/runtime/clock.js'
-import { sharedNow } from '../../backend/store-clock.js'
-import { type Booked, book, isRead } from '../../lifecycle/bookings.js'
-import type { EtcdClient, KeyValue } from '../client/client.js'
-import { isLeaseGone } from '../client/errors.js'
-import { decode, encode, limitKeyOf } from '../records.js'
-import { type Clocks, type LimitRecord, MAX_SKEW_MS } from './clocks.js'
+import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
+import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
+import { type Clock, sleep } from '../../../contract/runtime/clock.ts'
+import { sharedNow } from '../../backend/store-clock.ts'
+import { type Booked, book, isRead } from '../../lifecycle/bookings.ts'
+import type { EtcdClient, KeyValue } from '../client/client.ts'
+import { isLeaseGone } from '../client/errors.ts'
+import { decode, encode, limitKeyOf } from '../records.ts'
+import { type Clocks, type LimitRecord, MAX_SKEW_MS } from './clocks.ts'
 
 const MAX_REMEMBERED = 1_000
 /** The first try fails whenever another process has booked since our last request. Only the later ones lose races. */

@@ -8,9 +8,9 @@
  * Turns only spread the calls, and all processes move the same instant. So turns follow the fastest clock.
  */
 import { randomBytes } from 'node:crypto'
-import type { Permit } from '../../../contract/driver/bookings.js'
-import { jumpedMs } from '../../backend/store-clock.js'
-import type { Booked, Bookings } from '../../lifecycle/bookings.js'
+import type { Permit } from '../../../contract/driver/bookings.ts'
+import { jumpedMs } from '../../backend/store-clock.ts'
+import type { Booked, Bookings } from '../../lifecycle/bookings.ts'
 
 /**
  * How far the clocks of the processes of a shared `rateLimit` may differ. Beyond that, the calls may exceed the limit. A new process

@@ -3,8 +3,8 @@
  *
  * Only the errors that this file lists are refusals. Each other error counts as an outage, because a pooler may send any code.
  */
-import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.js'
-import { BAD_IDENTITY, isBadIdentity } from '../../backend/tls-files.js'
+import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.ts'
+import { BAD_IDENTITY, isBadIdentity } from '../../backend/tls-files.ts'
 
 /** Only an error from the server or a pooler has a `severity`. Its `code` is a SQLSTATE. */
 interface Failure extends Error {

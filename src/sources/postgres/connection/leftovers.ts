@@ -2,8 +2,8 @@
  * Finds what earlier work has left behind: a transaction on a connection of the caller's pool, and sessions on the server.
  */
 import type { Client } from 'pg'
-import { isPermissionDenied } from './errors.js'
-import type { Session } from './session.js'
+import { isPermissionDenied } from './errors.ts'
+import type { Session } from './session.ts'
 
 /** The server ends each answer with a status. `'I'` means that no transaction is open. Only the newest `pg` remembers it. */
 const statuses = new WeakMap<Client, string>()

@@ -6,13 +6,13 @@
  */
 
 import type { Client, Pool, PoolClient } from 'pg'
-import { ClosedError } from '../../../contract/errors/errors.js'
-import type { Warn } from '../../../contract/monitoring/warning-codes.js'
-import type { Timer } from '../../../contract/runtime/clock.js'
-import { asConnectError } from './errors.js'
-import { endStalledSessions, isInTransaction } from './leftovers.js'
-import { Session, type SessionContext } from './session.js'
-import { CONNECT_MS, type OpenPool } from './target.js'
+import { ClosedError } from '../../../contract/errors/errors.ts'
+import type { Warn } from '../../../contract/monitoring/warning-codes.ts'
+import type { Timer } from '../../../contract/runtime/clock.ts'
+import { asConnectError } from './errors.ts'
+import { endStalledSessions, isInTransaction } from './leftovers.ts'
+import { Session, type SessionContext } from './session.ts'
+import { CONNECT_MS, type OpenPool } from './target.ts'
 
 const CLOSED = 'the backend has closed its connections'
 const LEAKED =

@@ -2,8 +2,8 @@
  * Compares the size of the database with the setting `millrace.max_size`. No query can see the free space of the server's disk,
  * so only the operator knows the limit.
  */
-import type { StoreSpace } from '../../../contract/driver/space.js'
-import type { Database } from './database.js'
+import type { StoreSpace } from '../../../contract/driver/space.ts'
+import type { Database } from './database.ts'
 
 /** Without the setting, this does not measure the database. */
 const SIZES = `SELECT json_build_array(pg_size_bytes(setting), pg_database_size(current_database()))::text

@@ -3,13 +3,13 @@
  */
 import { Socket } from 'node:net'
 import type { Client, ClientConfig, Pool } from 'pg'
-import type { ServerAddress } from '../../../contract/driver/driver.js'
-import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.js'
-import { NEEDS_GLOBALS, withCommonJsGlobals } from '../../backend/client-package.js'
-import { badTarget } from '../../backend/store-url.js'
-import { flawOfTlsFiles } from '../../backend/tls-files.js'
-import { Charset } from './charset.js'
-import { ignore } from './errors.js'
+import type { ServerAddress } from '../../../contract/driver/driver.ts'
+import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.ts'
+import { NEEDS_GLOBALS, withCommonJsGlobals } from '../../backend/client-package.ts'
+import { badTarget } from '../../backend/store-url.ts'
+import { flawOfTlsFiles } from '../../backend/tls-files.ts'
+import { Charset } from './charset.ts'
+import { ignore } from './errors.ts'
 
 /** Shorter than the 10 s of a call, so that the call's error can name the cause. */
 export const CONNECT_MS = 8_000

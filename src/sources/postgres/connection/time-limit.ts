@@ -1,4 +1,4 @@
-import type { Clock } from '../../../contract/runtime/clock.js'
+import type { Clock } from '../../../contract/runtime/clock.ts'
 
 /** For so long a raised limit holds. A success does not lower it, because quick statements run between the tries of a slow one. */
 const RAISED_MS = 60_000

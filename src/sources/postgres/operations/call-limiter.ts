@@ -4,9 +4,9 @@
  * In the pool or at a lock, the last calls of a burst could not tell a busy server from a silent one, and would time out.
  */
 
-import { BackendUnavailableError } from '../../../contract/errors/errors.js'
-import { topicOf } from '../../../contract/reserved/names.js'
-import { REAL_CLOCK } from '../../../contract/runtime/clock.js'
+import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
+import { topicOf } from '../../../contract/reserved/names.ts'
+import { REAL_CLOCK } from '../../../contract/runtime/clock.ts'
 
 /** A few calls wait in the pool itself, whose error names the cause if the pool has no connection to give. */
 const CALLS_PER_CONNECTION = 4

@@ -2,14 +2,14 @@
  * Plans an exact call: applies the inbox of each queue to its snapshot, and then runs the operations.
  */
 
-import { isGroup } from '../../../contract/reserved/names.js'
-import { limitsDeadLetters } from '../../../contract/settings/settings-checks.js'
-import { takeOver } from '../transactions/entries.js'
-import { type ExactHost, ExactSet } from '../working-set/exact-set.js'
-import type { Row } from '../working-set/rows.js'
-import type { Snapshot, Snapshots, Wants } from '../working-set/snapshot.js'
-import type { Call } from './calls.js'
-import { type Pending, Plan } from './plan.js'
+import { isGroup } from '../../../contract/reserved/names.ts'
+import { limitsDeadLetters } from '../../../contract/settings/settings-checks.ts'
+import { takeOver } from '../transactions/entries.ts'
+import { type ExactHost, ExactSet } from '../working-set/exact-set.ts'
+import type { Row } from '../working-set/rows.ts'
+import type { Snapshot, Snapshots, Wants } from '../working-set/snapshot.ts'
+import type { Call } from './calls.ts'
+import { type Pending, Plan } from './plan.ts'
 
 /** The operations of one call, and what the earlier plans for them have found out. */
 export interface Batch {

@@ -4,11 +4,11 @@
  * If an operation reads a row that the process has not loaded, the plan has *missed*, and its answers are void. The executor then
  * loads the missed rows and makes a new plan.
  */
-import type { Caller } from '../../../contract/driver/caller.js'
-import type { Operation, OperationKind } from '../../backend/store-driver.js'
-import { type Snapshot, type Snapshots, Wants } from '../working-set/snapshot.js'
-import { NO_STATE } from '../working-set/state.js'
-import type { SetHost, WorkingSet } from '../working-set/working-set.js'
+import type { Caller } from '../../../contract/driver/caller.ts'
+import type { Operation, OperationKind } from '../../backend/store-driver.ts'
+import { type Snapshot, type Snapshots, Wants } from '../working-set/snapshot.ts'
+import { NO_STATE } from '../working-set/state.ts'
+import type { SetHost, WorkingSet } from '../working-set/working-set.ts'
 
 /** An operation that waits for its answer. */
 export interface Pending {

@@ -1,14 +1,14 @@
 /**
  * Turns the reply to a call into hints.
  */
-import { noChanges } from '../../lifecycle/changes.js'
-import { NEVER } from '../../lifecycle/message.js'
-import type { PostgresHints } from '../hints.js'
-import { RETRIER_MS } from '../sql/waking.js'
-import { fromText } from '../working-set/rows.js'
-import type { Conflict, Stored } from './calls.js'
-import type { ExactPlan } from './exact-plan.js'
-import type { QuickPlan } from './quick-plan.js'
+import { noChanges } from '../../lifecycle/changes.ts'
+import { NEVER } from '../../lifecycle/message.ts'
+import type { PostgresHints } from '../hints.ts'
+import { RETRIER_MS } from '../sql/waking.ts'
+import { fromText } from '../working-set/rows.ts'
+import type { Conflict, Stored } from './calls.ts'
+import type { ExactPlan } from './exact-plan.ts'
+import type { QuickPlan } from './quick-plan.ts'
 
 export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Stored | Conflict): void {
   const hasNotified = 'hasNotified' in reply && reply.hasNotified

@@ -8,9 +8,9 @@ import {
   SETTLED_MS,
   SLOTS_IN_WINDOW,
   TOLERANCE,
-} from '../../lifecycle/bookings.js'
-import { ENTRY_POINT, NOW } from './fragments.js'
-import { passOnTableGrants } from './grants.js'
+} from '../../lifecycle/bookings.ts'
+import { ENTRY_POINT, NOW } from './fragments.ts'
+import { passOnTableGrants } from './grants.ts'
 
 export const BOOKINGS_TABLE = `
 CREATE TABLE IF NOT EXISTS bookings (

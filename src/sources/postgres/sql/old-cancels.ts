@@ -4,7 +4,7 @@
  * So its snapshot gets two such entries instead: one releases the claim, and one replaces the message by one that has expired.
  * The message then never runs again, but its outcome is `expired`, and the ack of a running handler is stale.
  */
-import { FOLLOW_UP } from '../../../contract/reserved/names.js'
+import { FOLLOW_UP } from '../../../contract/reserved/names.ts'
 
 const EXPIRED =
   '"bytes":{"base64":["bnVsbA=="]},"priority":0,"delayMs":0,"ttlMs":0,"whenExpired":"drop","ifExists":"replace"'

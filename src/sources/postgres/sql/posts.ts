@@ -8,9 +8,9 @@
  *   the end of a backlog         during a backlog a post wakes no worker
  *   the search for a receipt     the lost call may be a post that still runs
  */
-import { NOW } from './fragments.js'
-import { MAX_TAKEN_MESSAGES } from './inbox.js'
-import { IS_BACKLOG, NOTICE_OF_ENTRY } from './waking.js'
+import { NOW } from './fragments.ts'
+import { MAX_TAKEN_MESSAGES } from './inbox.ts'
+import { IS_BACKLOG, NOTICE_OF_ENTRY } from './waking.ts'
 
 /** Beyond so many entries an enqueue waits for the lock, which slows producers down to the pace of the queue. */
 export const MAX_POSTS = 50

@@ -2,7 +2,7 @@
  * Copies numbers from the JSON of the settings into columns of `queue_states`. A process sends the other columns itself: see
  * `settingsColumns`.
  */
-import { NOW, numberIn, parsed } from './fragments.js'
+import { NOW, numberIn, parsed } from './fragments.ts'
 
 /** Keeps each start plus the window within the instants that JavaScript can read. */
 const MAX_WINDOW_MS = 2 ** 52

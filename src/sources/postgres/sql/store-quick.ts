@@ -4,12 +4,12 @@
  * The function at the end joins the named paragraphs. They are no functions of their own, because each call of a function copies the
  * state. A paragraph declares the variables that no other needs.
  */
-import { isCleanUpDue } from './clean-up.js'
-import { dueIn, ENTRY_POINT, FIRST_KEY_DUE_AT, hasId, NEXT_DUE_AT, NOW, replyWith, UPKEEP_AT } from './fragments.js'
-import { MAX_QUICK_ENTRIES } from './inbox.js'
-import { HAS_QUEUE_RATE, rateOpensAt, rateRoom, withNewStarts } from './rates.js'
-import { CLAIMABLE } from './rules.js'
-import { DUE_AT_OF_WAITER, IS_BACKLOG } from './waking.js'
+import { isCleanUpDue } from './clean-up.ts'
+import { dueIn, ENTRY_POINT, FIRST_KEY_DUE_AT, hasId, NEXT_DUE_AT, NOW, replyWith, UPKEEP_AT } from './fragments.ts'
+import { MAX_QUICK_ENTRIES } from './inbox.ts'
+import { HAS_QUEUE_RATE, rateOpensAt, rateRoom, withNewStarts } from './rates.ts'
+import { CLAIMABLE } from './rules.ts'
+import { DUE_AT_OF_WAITER, IS_BACKLOG } from './waking.ts'
 
 /** A claim takes about this many bytes at most, because its answer is one string. */
 const MAX_CLAIM_BYTES = 64 * 1024 * 1024

@@ -2,7 +2,7 @@
  * Lets a key with an urgent message join the present round, as `lifecycle/urgent-keys.ts` does. Exact calls leave that
  * rule to the server too.
  */
-import { AGEING_RANK } from '../../lifecycle/order.js'
+import { AGEING_RANK } from '../../lifecycle/order.ts'
 
 /** A queue with `ageing` may have open key queues that wait for the present turn. */
 export const IS_IN_ROUND = `s.has_keys AND s.fronts[1][1] = ${AGEING_RANK} AND s.fronts[1][2] <= s.turn`

@@ -13,8 +13,8 @@
  * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because any may have room, and sets
  * the line to `'{}'` instead of null. No notice follows until another key opens. That sets the line to null, and wakes all again.
  */
-import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.js'
-import { CLAIMABLE } from './rules.js'
+import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.ts'
+import { CLAIMABLE } from './rules.ts'
 
 /** A chosen process may be dead, frozen or stopping. So the deputy claims so much later, and after the deputy all others do. */
 export const DEPUTY_MS = 100

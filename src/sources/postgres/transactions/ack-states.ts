@@ -1,10 +1,10 @@
 /**
  * Reads how the transactions of some acks have ended, with one statement.
  */
-import type { PendingAck, SqlTransaction } from '../../../contract/driver/driver.js'
-import type { Database } from '../connection/database.js'
-import { textFrom } from '../connection/format.js'
-import { forEachRow, SERVER_START } from './writer.js'
+import type { PendingAck, SqlTransaction } from '../../../contract/driver/driver.ts'
+import type { Database } from '../connection/database.ts'
+import { textFrom } from '../connection/format.ts'
+import { forEachRow, SERVER_START } from './writer.ts'
 
 export type AckState = Awaited<ReturnType<PendingAck['state']>>
 

@@ -4,9 +4,9 @@
  * A `NOTIFY` in each transaction would do the same. But such a commit holds a lock of the whole server while it waits for the disk.
  * This process may exit right after the commit, so it announces its open transactions. When it falls silent, the consumers claim.
  */
-import { inBackground } from '../../../contract/runtime/background.js'
-import { REAL_CLOCK, sleep } from '../../../contract/runtime/clock.js'
-import type { PostgresHints } from '../hints.js'
+import { inBackground } from '../../../contract/runtime/background.ts'
+import { REAL_CLOCK, sleep } from '../../../contract/runtime/clock.ts'
+import type { PostgresHints } from '../hints.ts'
 
 const MIN_WAIT_MS = 10
 const MAX_WAIT_MS = 250

@@ -1,9 +1,9 @@
-import type { StoredFinished } from '../../../contract/driver/driver.js'
-import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
-import { type Encode, type Fields, fromBase64, fromText, toText } from './rows.js'
-import type { ListName, LoadedList, Wants } from './snapshot.js'
-import type { QueueState } from './state.js'
-import { GROWTH } from './window.js'
+import type { StoredFinished } from '../../../contract/driver/driver.ts'
+import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.ts'
+import { type Encode, type Fields, fromBase64, fromText, toText } from './rows.ts'
+import type { ListName, LoadedList, Wants } from './snapshot.ts'
+import type { QueueState } from './state.ts'
+import { GROWTH } from './window.ts'
 
 /** As `read_history` in `sql/load.ts` sends it. */
 type FinishedRow = readonly [

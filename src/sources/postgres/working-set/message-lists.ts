@@ -1,5 +1,5 @@
-import { NO_KEY } from '../../lifecycle/key-queues.js'
-import { type Message, NEVER } from '../../lifecycle/message.js'
+import { NO_KEY } from '../../lifecycle/key-queues.ts'
+import { type Message, NEVER } from '../../lifecycle/message.ts'
 import {
   byArrival,
   byDueAt,
@@ -9,11 +9,11 @@ import {
   isAfter,
   type Listed,
   positionIn,
-} from '../../lifecycle/order.js'
-import { fromText } from './rows.js'
-import { idOfList, type ListName, type MessageList } from './snapshot.js'
-import { type Order, Window } from './window.js'
-import type { WorkingSet } from './working-set.js'
+} from '../../lifecycle/order.ts'
+import { fromText } from './rows.ts'
+import { idOfList, type ListName, type MessageList } from './snapshot.ts'
+import { type Order, Window } from './window.ts'
+import type { WorkingSet } from './working-set.ts'
 
 const inState = (state: Listed, compare: Order<Message>['compare']): Order<Message> => ({
   compare,

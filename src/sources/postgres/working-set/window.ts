@@ -1,4 +1,4 @@
-import { type Compare, SortedList } from '../../backend/sorted-list.js'
+import { type Compare, SortedList } from '../../backend/sorted-list.ts'
 
 export interface Order<T> {
   readonly compare: Compare<T>

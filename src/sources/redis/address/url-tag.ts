@@ -4,12 +4,12 @@
  * Such a queue is refused, because its messages would stay behind. To use its keys would be a guess: they may as well
  * belong to another application, from which the tag should keep this one apart.
  */
-import { BackendError } from '../../../contract/errors/errors.js'
-import { describeName } from '../../../contract/text/safe-text.js'
-import { type Durability, RedisBackend } from '../backend.js'
-import { Script } from '../calls/script.js'
-import type { Target } from '../connection/target.js'
-import { OLD_SUFFIX, prefixOf, SUFFIXES } from '../keys.js'
+import { BackendError } from '../../../contract/errors/errors.ts'
+import { describeName } from '../../../contract/text/safe-text.ts'
+import { type Durability, RedisBackend } from '../backend.ts'
+import { Script } from '../calls/script.ts'
+import type { Target } from '../connection/target.ts'
+import { OLD_SUFFIX, prefixOf, SUFFIXES } from '../keys.ts'
 
 const EXISTS = new Script("return redis.call('EXISTS', unpack(KEYS))")
 const PROBLEM = 'is stored without the hashTag of the URL, which older releases have ignored'

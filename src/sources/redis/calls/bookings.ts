@@ -1,7 +1,7 @@
 /**
  * The rule of `lifecycle/bookings.ts` in Lua. Each key of a limit is one string that expires, so this script needs no queue.
  */
-import { IDLE_MS, MAX_FULL_MS, SETTLED_MS, SLOTS_IN_WINDOW, TOLERANCE } from '../../lifecycle/bookings.js'
+import { IDLE_MS, MAX_FULL_MS, SETTLED_MS, SLOTS_IN_WINDOW, TOLERANCE } from '../../lifecycle/bookings.ts'
 
 /** Redis accepts no expiry that is much longer. */
 const MAX_KEEP_MS = 1e13

@@ -1,10 +1,10 @@
 /**
  * The request that lists the messages of one key. `lua/store/key-listing.lua` is the other end.
  */
-import type { KeyPage, PagedOfKey } from '../../../contract/driver/driver.js'
-import { pageIn, storedMessage } from './listings.js'
-import { list } from './requests.js'
-import { fieldsIn, numberIn, type Reply, textIn } from './wire.js'
+import type { KeyPage, PagedOfKey } from '../../../contract/driver/driver.ts'
+import { pageIn, storedMessage } from './listings.ts'
+import { list } from './requests.ts'
+import { fieldsIn, numberIn, type Reply, textIn } from './wire.ts'
 
 export function listOfKey(key: string, state: 'ready' | 'delayed', page: KeyPage) {
   function decode(reply: Reply): PagedOfKey | 'unindexed' | 'indexing' {

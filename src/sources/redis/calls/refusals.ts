@@ -12,12 +12,12 @@ import {
   StoreVersionError,
   TokenExpiredError,
   UnsupportedError,
-} from '../../../contract/errors/errors.js'
-import { drainFirst, keyWithoutKeyQueue } from '../../../contract/settings/settings-checks.js'
-import { oldFormatError } from '../../backend/old-format.js'
-import { asBackendError } from '../errors.js'
-import { KEY_AGEING_VERSION, OLD_VERSION, VERSION } from '../keys.js'
-import { type Fields, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './wire.js'
+} from '../../../contract/errors/errors.ts'
+import { drainFirst, keyWithoutKeyQueue } from '../../../contract/settings/settings-checks.ts'
+import { oldFormatError } from '../../backend/old-format.ts'
+import { asBackendError } from '../errors.ts'
+import { KEY_AGEING_VERSION, OLD_VERSION, VERSION } from '../keys.ts'
+import { type Fields, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './wire.ts'
 
 const REFUSAL = Buffer.from('refusal')
 

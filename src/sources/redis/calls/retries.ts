@@ -8,11 +8,11 @@ import type {
   RetryPage,
   SeenRetry,
   StoredMessage,
-} from '../../../contract/driver/driver.js'
-import type { ScriptOperation } from './batcher.js'
-import { pageIn, storedMessage } from './listings.js'
-import { generalOperation, list } from './requests.js'
-import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.js'
+} from '../../../contract/driver/driver.ts'
+import type { ScriptOperation } from './batcher.ts'
+import { pageIn, storedMessage } from './listings.ts'
+import { generalOperation, list } from './requests.ts'
+import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.ts'
 
 /** The cursor of a search begins with the instant of its start. */
 const SEARCH_CURSOR = /^(\d+)\/(.*)$/s

@@ -10,10 +10,10 @@
  */
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
-import { type Clock, sleep } from '../../../contract/runtime/clock.js'
-import { hangUp, type RedisClient } from '../client.js'
-import { isReplyError } from '../errors.js'
-import type { Timeouts } from './client-options.js'
+import { type Clock, sleep } from '../../../contract/runtime/clock.ts'
+import { hangUp, type RedisClient } from '../client.ts'
+import { isReplyError } from '../errors.ts'
+import type { Timeouts } from './client-options.ts'
 
 const CHANNELS = [
   '+elected-leader',

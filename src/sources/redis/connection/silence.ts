@@ -6,8 +6,8 @@
  *
  * The timer of this watch keeps the process alive while a reply is pending. The sockets do not.
  */
-import { Alarm, type Clock } from '../../../contract/runtime/clock.js'
-import type { Argument, RedisClient } from '../client.js'
+import { Alarm, type Clock } from '../../../contract/runtime/clock.ts'
+import type { Argument, RedisClient } from '../client.ts'
 
 /** How long a connection may be silent while replies are pending. Doubles with each cut in a row. */
 const SILENCE_LIMIT_MS = 2_000

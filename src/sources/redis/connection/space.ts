@@ -1,10 +1,10 @@
 /**
  * Reads how near the server is to the end of its memory, and whether its data outlasts a crash and an eviction.
  */
-import type { StoreSpace } from '../../../contract/driver/space.js'
-import type { RedisClient } from '../client.js'
-import { evictionIn } from './eviction.js'
-import { infoOf } from './server-check.js'
+import type { StoreSpace } from '../../../contract/driver/space.ts'
+import type { RedisClient } from '../client.ts'
+import { evictionIn } from './eviction.ts'
+import { infoOf } from './server-check.ts'
 
 /** In a cluster, the space of the fullest master. */
 export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {

@@ -4,18 +4,17 @@
  * Each is a fresh copy. So a password that the caller has changed in the options counts from the next connection on.
  */
 import type { ClusterNode, RedisOptions } from 'ioredis'
-import type { ServerAddress } from '../../../contract/driver/driver.js'
-import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors/errors.js'
-import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.js'
-import { HIDDEN } from '../../../contract/text/safe-text.js'
-import { clientPackage } from '../../backend/client-package.js'
-import { serverAddressIn } from '../../backend/store-url.js'
-import type { Address } from '../address/address.js'
-import type { RedisClient } from '../client.js'
-// biome-ignore lint/correctness/useImportExtensions: the file is CommonJS
+import type { ServerAddress } from '../../../contract/driver/driver.ts'
+import { BackendUnavailableError, describeValue, InvalidOptionError } from '../../../contract/errors/errors.ts'
+import { type Clock, REAL_CLOCK } from '../../../contract/runtime/clock.ts'
+import { HIDDEN } from '../../../contract/text/safe-text.ts'
+import { clientPackage } from '../../backend/client-package.ts'
+import { serverAddressIn } from '../../backend/store-url.ts'
+import type { Address } from '../address/address.ts'
+import type { RedisClient } from '../client.ts'
 import requireIoredis from '../require-ioredis.cjs'
-import { clusterOptions, serverOptions, type Timeouts } from './client-options.js'
-import { Sentinels } from './sentinels.js'
+import { clusterOptions, serverOptions, type Timeouts } from './client-options.ts'
+import { Sentinels } from './sentinels.ts'
 
 /** Creates clients for one server or cluster. Each connects at once, and ends with its connection. */
 export interface Target {

@@ -11,7 +11,7 @@
  */
 import { basename } from 'node:path'
 import luaparse, { type CallExpression, type Identifier, type Node } from 'luaparse'
-import { integerArgumentsOf, textOf } from './integer-arguments.js'
+import { integerArgumentsOf, textOf } from './integer-arguments.ts'
 
 export interface LuaFile {
   readonly name: string

@@ -5,7 +5,7 @@
  * never happens. So past {@link MAX_LOG_BYTES} each of them stops writing until one has emptied the log.
  */
 import { performance } from 'node:perf_hooks'
-import type { Statements } from '../database.js'
+import type { Statements } from '../database.ts'
 
 /**
  * When the log has this many bytes, SQLite copies them into the file. A busy queue writes the same few pages again and again,

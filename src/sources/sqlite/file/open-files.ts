@@ -8,10 +8,10 @@
 
 import { fstatSync, lstatSync, readdirSync, rmSync, type Stats, statSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError } from '../../../contract/errors/errors.js'
-import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.js'
-import { passing } from '../errors.js'
-import { FolderStamp } from './folder-stamp.js'
+import { BackendError } from '../../../contract/errors/errors.ts'
+import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.ts'
+import { passing } from '../errors.ts'
+import { FolderStamp } from './folder-stamp.ts'
 
 const BACKUP_ADVICE = 'Copying the open files with fs can cause this: make backups with VACUUM INTO'
 

@@ -7,8 +7,8 @@
  */
 import { closeSync, openSync, realpathSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { BackendError } from '../../../contract/errors/errors.js'
-import { descriptorsOf, fileAt } from './open-files.js'
+import { BackendError } from '../../../contract/errors/errors.ts'
+import { descriptorsOf, fileAt } from './open-files.ts'
 
 /** The path for which this thread has opened each such descriptor. */
 const marks = new Map<number, string>()

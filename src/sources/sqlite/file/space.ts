@@ -1,9 +1,9 @@
 /**
  * Reads how much more the database can take: until its disk is full, or until it has `max_page_count` pages.
  */
-import type { StoreSpace } from '../../../contract/driver/space.js'
-import { prepare, type SqliteDatabase } from '../database.js'
-import { diskOf } from './disk.js'
+import type { StoreSpace } from '../../../contract/driver/space.ts'
+import { prepare, type SqliteDatabase } from '../database.ts'
+import { diskOf } from './disk.ts'
 
 /** `path` is absent for a database in memory. The pages of deleted rows count as free, although the file keeps its size. */
 export function spaceOf(database: SqliteDatabase, path: string | undefined): StoreSpace {

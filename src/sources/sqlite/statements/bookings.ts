@@ -1,9 +1,9 @@
 /**
  * The verb `book`: one row for each key of a shared limit.
  */
-import type { BookReply, BookRequest } from '../../../contract/driver/bookings.js'
-import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.js'
-import type { SqliteQueue } from './sqlite-queue.js'
+import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
+import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.ts'
+import type { SqliteQueue } from './sqlite-queue.ts'
 
 const READ = 'SELECT state FROM millrace_bookings WHERE name = ? AND key = ? AND expiresAt > ?'
 const WRITE = 'REPLACE INTO millrace_bookings (name, key, expiresAt, state) VALUES (?, ?, ?, ?)'

@@ -1,4 +1,4 @@
-import type { Statements } from '../database.js'
+import type { Statements } from '../database.ts'
 
 /** Each connection keeps its statements. Past so many sets of columns, a new set writes all columns. */
 const MAX_STATEMENTS = 200

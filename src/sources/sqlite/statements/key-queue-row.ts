@@ -1,8 +1,8 @@
 /** Reads and writes the row of a key queue. */
-import type { KeyQueue } from '../../lifecycle/key-queues.js'
-import { NEVER } from '../../lifecycle/message.js'
-import type { Statements } from '../database.js'
-import { ChangedColumns } from './changed-columns.js'
+import type { KeyQueue } from '../../lifecycle/key-queues.ts'
+import { NEVER } from '../../lifecycle/message.ts'
+import type { Statements } from '../database.ts'
+import { ChangedColumns } from './changed-columns.ts'
 
 const STORED = [
   ...['turn', 'ready', 'claimed', 'waiting', 'isPaused', 'restsUntil', 'starts'],

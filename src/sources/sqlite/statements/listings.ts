@@ -1,9 +1,9 @@
 /**
  * The statements that read the messages of each state in their order.
  */
-import { CRASH_REASONS } from '../../../contract/driver/waiting-retries.js'
-import type { Listed } from '../../lifecycle/order.js'
-import { READ_ANY, READ_RECORD, READ_WAITING } from './row.js'
+import { CRASH_REASONS } from '../../../contract/driver/waiting-retries.ts'
+import type { Listed } from '../../lifecycle/order.ts'
+import { READ_ANY, READ_RECORD, READ_WAITING } from './row.ts'
 
 interface Listing {
   readonly first: string

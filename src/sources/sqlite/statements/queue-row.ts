@@ -1,7 +1,7 @@
 /** Reads and writes the row of a queue. */
-import type { Counters } from '../../lifecycle/counters.js'
-import type { Statements } from '../database.js'
-import { ChangedColumns } from './changed-columns.js'
+import type { Counters } from '../../lifecycle/counters.ts'
+import type { Statements } from '../database.ts'
+import { ChangedColumns } from './changed-columns.ts'
 
 export interface QueueRow extends Counters {
   readonly id: number

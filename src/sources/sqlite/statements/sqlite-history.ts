@@ -1,12 +1,12 @@
 /**
  * The history of one queue during one transaction. Each statement takes one seek in an index.
  */
-import type { StoredFinished } from '../../../contract/driver/driver.js'
-import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.js'
-import { type CountedRange, type Measure, MeasuredHistory } from '../../lifecycle/measured-history.js'
-import { NO_BYTES } from '../../lifecycle/message.js'
-import type { Statements } from '../database.js'
-import type { QueueRow } from './queue-row.js'
+import type { StoredFinished } from '../../../contract/driver/driver.ts'
+import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.ts'
+import { type CountedRange, type Measure, MeasuredHistory } from '../../lifecycle/measured-history.ts'
+import { NO_BYTES } from '../../lifecycle/message.ts'
+import type { Statements } from '../database.ts'
+import type { QueueRow } from './queue-row.ts'
 
 const COLUMNS = 'number, endedAt, id, key, details, result, bytes'
 const INSERT = `INSERT INTO millrace_history (queue, ${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`

@@ -1,7 +1,7 @@
-import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.js'
-import type { KeyLimitStore } from '../../lifecycle/key-limits.js'
-import type { Statements } from '../database.js'
-import type { QueueRow } from './queue-row.js'
+import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.ts'
+import type { KeyLimitStore } from '../../lifecycle/key-limits.ts'
+import type { Statements } from '../database.ts'
+import type { QueueRow } from './queue-row.ts'
 
 const READ = 'SELECT limits FROM millrace_key_limits WHERE queue = ? AND key = ?'
 const WRITE = 'INSERT OR REPLACE INTO millrace_key_limits (queue, key, limits) VALUES (?, ?, ?)'

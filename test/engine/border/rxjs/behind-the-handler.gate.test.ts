@@ -13,8 +13,8 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../../support/pipelines.js'
-import { expectUnfinished } from '../../../support/unfinished.js'
+import { numbers, stopAt, wait } from '../../../support/pipelines.ts'
+import { expectUnfinished } from '../../../support/unfinished.ts'
 
 describe('what follows a handler', () => {
   const enrich = ({ payload }: Delivery<number>) => wait(1).then(() => payload)

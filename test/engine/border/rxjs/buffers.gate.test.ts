@@ -3,7 +3,7 @@ import { batch, type Delivery, handle, mergeMap, pipe, type QueueSource, run } f
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 const now = () => rx.asyncScheduler.now()
 

@@ -3,7 +3,7 @@ import { flatMapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../../../support/pipelines.js'
+import { stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 const LEASE_MS = 1_000
 

@@ -3,7 +3,7 @@ import { collect, forEach, merge, mergeMap, pipe, rateLimit, through } from 'mil
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers } from '../../../support/pipelines.js'
+import { numbers } from '../../../support/pipelines.ts'
 
 const ack = ({ ack }) => ack()
 async function loop(flow): Promise<void> {

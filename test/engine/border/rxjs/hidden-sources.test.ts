@@ -3,7 +3,7 @@ import { mapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait, worker } from '../../../support/pipelines.js'
+import { numbers, stopAt, wait, worker } from '../../../support/pipelines.ts'
 
 const SLOW_STORE = { latencies: { settle: [{ request: 30 }] } }
 const passOn = (source) =>

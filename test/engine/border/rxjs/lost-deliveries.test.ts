@@ -3,7 +3,7 @@ import { type Delivery, handle, mergeMap, PipelineError, pipe, run } from 'millr
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../../support/pipelines.ts'
 
 const LEASE_MS = 3_000
 const LONG_MS = 3 * LEASE_MS

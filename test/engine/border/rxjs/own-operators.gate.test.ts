@@ -3,7 +3,7 @@ import { collect, type Delivery, drain, filter, handle, mapPayload, merge, merge
 import { cancelSweep, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait, worker } from '../../../support/pipelines.js'
+import { numbers, stopAt, wait, worker } from '../../../support/pipelines.ts'
 
 type Own = <T>(source: rx.Observable<T>) => rx.Observable<T>
 type Rows = rx.Observable<Delivery<number>>

@@ -4,7 +4,7 @@ import { mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers } from '../../../support/pipelines.js'
+import { numbers } from '../../../support/pipelines.ts'
 
 /** The subscribers on both sides of an operator. */
 function around(operator: rx.OperatorFunction<unknown, unknown>) {

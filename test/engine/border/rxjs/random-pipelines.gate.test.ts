@@ -17,8 +17,8 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { frames } from '../../../support/marbles/handlers.js'
-import { scaled } from '../../../support/scale.js'
+import { frames } from '../../../support/marbles/handlers.ts'
+import { scaled } from '../../../support/scale.ts'
 
 const LIMIT = { timeoutMs: 20 }
 const BATCH_SIZE = 3

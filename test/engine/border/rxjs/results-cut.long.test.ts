@@ -25,8 +25,8 @@ import {
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../../support/pipelines.js'
-import { expectUnfinished } from '../../../support/unfinished.js'
+import { numbers, stopAt, wait } from '../../../support/pipelines.ts'
+import { expectUnfinished } from '../../../support/unfinished.ts'
 
 type Rows = rx.Observable<Delivery<number>>
 type Results = rx.Observable<unknown>

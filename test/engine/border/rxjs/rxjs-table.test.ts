@@ -5,7 +5,7 @@ import { type Delivery, handle, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, quiet, stopAt, upTo, wait } from '../../../support/pipelines.js'
+import { numbers, quiet, stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 type Source = rx.Observable<Delivery<number>>
 type Work = (value: unknown) => Promise<void>

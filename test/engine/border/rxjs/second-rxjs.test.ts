@@ -5,7 +5,7 @@ import { collect, type Delivery, drain, handle, mergeMap, pipe, run } from 'mill
 import { marbles } from 'millrace/testing'
 import * as ours from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, wait } from '../../../support/pipelines.js'
+import { numbers, stopAt, wait } from '../../../support/pipelines.ts'
 
 const require = createRequire(import.meta.url)
 // The bundle shares no class with the modules of the package.

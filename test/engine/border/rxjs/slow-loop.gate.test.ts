@@ -3,7 +3,7 @@ import { concatMap, forEach, handle, mergeMap, mergeMapSettled, pipe, runWorker,
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.ts'
 
 const charge = ({ payload }) => wait(5).then(() => payload)
 

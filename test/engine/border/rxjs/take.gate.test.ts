@@ -3,7 +3,7 @@ import { batch, type Delivery, handle, mapPayload, merge, mergeMap, pipe, run, r
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
+import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.ts'
 
 type Step = rx.OperatorFunction<never, unknown>
 

@@ -4,9 +4,9 @@ import { type Delivery, filter, handle, mergeMap, pipe, type QueueSource, run } 
 import { cancelSweep, type MarbleHelpers, marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { pipelined } from '../../../support/marbles/handlers.js'
-import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
-import { scaled } from '../../../support/scale.js'
+import { pipelined } from '../../../support/marbles/handlers.ts'
+import { numbers, stopAt, upTo, wait, worker } from '../../../support/pipelines.ts'
+import { scaled } from '../../../support/scale.ts'
 
 const TRIP = { request: 1, reply: 1 }
 const latencies = { claim: TRIP, settle: TRIP }

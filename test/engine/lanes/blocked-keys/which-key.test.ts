@@ -2,7 +2,7 @@
 import { batch, bulkhead, concatMap, flatMapPayload, mapPayload, mergeMap, RetryAfter, retryLater, run } from 'millrace'
 import { type MarbleHelpers, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
-import { quiet, stopAt, upTo, wait } from '../../../support/pipelines.js'
+import { quiet, stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 const TURNS = { perKey: {} }
 const slow = (ms: number) => (value) => wait([value].flat()[0].key === 'anna' ? ms : 5)

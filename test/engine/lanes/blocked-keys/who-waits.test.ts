@@ -4,7 +4,7 @@ import { brokerSource } from 'millrace/broker'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { expect, it } from 'vitest'
-import { stopAt, upTo, wait } from '../../../support/pipelines.js'
+import { stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 const HANGS = 60_000
 const TURNS = { perKey: {} }

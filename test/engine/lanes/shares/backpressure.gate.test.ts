@@ -2,8 +2,8 @@ import { batch, drain, flatMapPayload, mapPayload, mergeMap, pipe } from 'millra
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../../support/pipelines.js'
-import { HANGS, runFor, tenants } from '../../../support/shares/kit.js'
+import { upTo, wait } from '../../../support/pipelines.ts'
+import { HANGS, runFor, tenants } from '../../../support/shares/kit.ts'
 
 describe('with perKey', () => {
   it('a message that waits for its key goes to another worker after a second', () =>

@@ -12,9 +12,9 @@ import {
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { upTo, wait } from '../../../support/pipelines.js'
-import { now, paidStage, refused } from '../../../support/service-outages/kit.js'
-import { runFor, tenants } from '../../../support/shares/kit.js'
+import { upTo, wait } from '../../../support/pipelines.ts'
+import { now, paidStage, refused } from '../../../support/service-outages/kit.ts'
+import { runFor, tenants } from '../../../support/shares/kit.ts'
 
 const done = mergeMap(() => {}, 2)
 /** Each has two lanes. */

@@ -3,7 +3,7 @@ import { flatMapPayload, mapPayload, mergeMap, pipe, run } from 'millrace'
 import { marbles } from 'millrace/testing'
 import { BehaviorSubject } from 'rxjs'
 import { expect, it } from 'vitest'
-import { stopAt, upTo, wait, worker } from '../../../support/pipelines.js'
+import { stopAt, upTo, wait, worker } from '../../../support/pipelines.ts'
 
 const slowKey = (payload: number) => wait(payload % 3 ? 10 : 3_000).then(() => payload)
 const messages = upTo(45).map((payload) => ({ payload, key: `${payload % 3}` }))

@@ -13,8 +13,8 @@ import {
 } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { aroundEach, describe, expect, it } from 'vitest'
-import { onFakeClock, pass } from '../../../support/fake-clock.js'
-import { upTo } from '../../../support/pipelines.js'
+import { onFakeClock, pass } from '../../../support/fake-clock.ts'
+import { upTo } from '../../../support/pipelines.ts'
 
 aroundEach(onFakeClock)
 

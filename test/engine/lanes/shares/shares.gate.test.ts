@@ -15,9 +15,9 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import * as rx from 'rxjs'
 import { describe, expect, it, vi } from 'vitest'
-import { onFakeClock, pass } from '../../../support/fake-clock.js'
-import { upTo, wait } from '../../../support/pipelines.js'
-import { HANGS, runFor, tenants } from '../../../support/shares/kit.js'
+import { onFakeClock, pass } from '../../../support/fake-clock.ts'
+import { upTo, wait } from '../../../support/pipelines.ts'
+import { HANGS, runFor, tenants } from '../../../support/shares/kit.ts'
 
 describe('the share of a key', () => {
   it.each([

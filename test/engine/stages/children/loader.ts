@@ -17,8 +17,8 @@ import {
   type SinkOptions,
 } from 'millrace'
 import pg from 'pg'
-import { backendOf } from '../../../support/campaign-target.js'
-import { countryOf, type Line, linesOf } from '../files.js'
+import { backendOf } from '../../../support/campaign-target.ts'
+import { countryOf, type Line, linesOf } from '../files.ts'
 import '../../../support/children/steady-timers.js'
 
 export type Order =

@@ -8,10 +8,10 @@
  */
 import * as millrace from 'millrace'
 import { expect, it, vi } from 'vitest'
-import { onFakeClock } from '../../../support/fake-clock.js'
-import { CANCELS, isPlayed, play, STATES } from './cases.js'
-import type { Form } from './code.js'
-import { PLACES, type Place, WITHOUT_PLACE } from './places.js'
+import { onFakeClock } from '../../../support/fake-clock.ts'
+import { CANCELS, isPlayed, play, STATES } from './cases.ts'
+import type { Form } from './code.ts'
+import { PLACES, type Place, WITHOUT_PLACE } from './places.ts'
 
 it('has a place for each exported function', () => {
   const exported = Object.entries(millrace).filter(([, value]) => typeof value === 'function')

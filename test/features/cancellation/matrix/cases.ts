@@ -2,9 +2,9 @@
 import * as m from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import * as rx from 'rxjs'
-import { pass, stopwatch } from '../../../support/fake-clock.js'
-import { Code, type Form, TICK_MS } from './code.js'
-import type { Place, Tools } from './places.js'
+import { pass, stopwatch } from '../../../support/fake-clock.ts'
+import { Code, type Form, TICK_MS } from './code.ts'
+import type { Place, Tools } from './places.ts'
 
 const BOUNDS = { drainMs: 200, graceMs: 400 }
 const LEASE_MS = 300

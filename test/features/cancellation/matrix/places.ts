@@ -6,8 +6,8 @@ import { Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import * as m from 'millrace'
 import * as rx from 'rxjs'
-import { pass } from '../../../support/fake-clock.js'
-import type { Code, Form } from './code.js'
+import { pass } from '../../../support/fake-clock.ts'
+import type { Code, Form } from './code.ts'
 
 type Step = m.Operator<never, unknown>
 

@@ -5,8 +5,8 @@ import { type Delivery, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
-import { WAYS, type WayName } from '../../../support/service-outages/ways.js'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { WAYS, type WayName } from '../../../support/service-outages/ways.ts'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

@@ -1,9 +1,9 @@
 /** Plays each recorded error through `runWorker`. A message has two attempts, so an error that counts makes a dead letter within two seconds. */
 import { mergeMap, runWorker } from 'millrace'
 import { expect, it } from 'vitest'
-import { quiet, stopAt } from '../../../support/pipelines.js'
-import { downUntil, inHours, MINUTE, orders, SECOND } from '../../../support/service-outages/kit.js'
-import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.js'
+import { quiet, stopAt } from '../../../support/pipelines.ts'
+import { downUntil, inHours, MINUTE, orders, SECOND } from '../../../support/service-outages/kit.ts'
+import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.ts'
 
 const MESSAGES = 3
 /** A bad message can cause the very same errors. */

@@ -1,8 +1,8 @@
 /** What Millrace reads from each recorded error. */
 import { describe, expect, it } from 'vitest'
-import { namesAddress } from '../../../../src/engine/recovery/symptoms/addresses.js'
-import { symptomOf } from '../../../../src/engine/recovery/symptoms/symptoms.js'
-import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.js'
+import { namesAddress } from '../../../../src/engine/recovery/symptoms/addresses.ts'
+import { symptomOf } from '../../../../src/engine/recovery/symptoms/symptoms.ts'
+import { CORPUS, type Entry, HIDDEN_BAD, PAYLOAD } from './corpus.ts'
 
 const titleOf = ({ client, what }: Entry) => `${client}: ${what}`
 const errorWith = (message: string, fields: object) => Object.assign(new Error(message), fields)

@@ -2,10 +2,10 @@
 import { Outage, RetryAfter } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../../../support/cli/in-process.js'
-import { workOn } from '../../../support/diagnosis/shop.js'
-import { until } from '../../../support/wait.js'
-import { all, DAY } from '../../../support/workflow/world.js'
+import { millrace, openStore, paste } from '../../../support/cli/in-process.ts'
+import { workOn } from '../../../support/diagnosis/shop.ts'
+import { until } from '../../../support/wait.ts'
+import { all, DAY } from '../../../support/workflow/world.ts'
 
 it('status, why, runs and timeline name an outage, and then the pause', async () => {
   const { url, backend } = await openStore()

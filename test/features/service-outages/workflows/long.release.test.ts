@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { bundled } from '../../../support/bundled.js'
-import { Child } from '../../../support/child.js'
-import { expectOrdersToOutlast } from './orders.real-time.js'
-import { HOUR, MINUTE } from './shop.js'
+import { bundled } from '../../../support/bundled.ts'
+import { Child } from '../../../support/child.ts'
+import { expectOrdersToOutlast } from './orders.real-time.ts'
+import { HOUR, MINUTE } from './shop.ts'
 
 const program = await bundled(new URL('children/backlog.ts', import.meta.url))
 const LONG = { timeout: 20 * MINUTE }

@@ -1,8 +1,8 @@
 /** What a pause holds back, and which waits an operator can end. `../../../workflow/cases/operating.ts` has the rules for each store. */
 import { RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
-import { inVirtualTime, range, wait } from '../../../support/workflow/world.js'
-import { HOUR, MINUTE, now, Service, serve } from './shop.js'
+import { inVirtualTime, range, wait } from '../../../support/workflow/world.ts'
+import { HOUR, MINUTE, now, Service, serve } from './shop.ts'
 
 it.each(['cancel', 'timeout'])('after a %s during a pause, a run begins only its undo', (how) =>
   inVirtualTime(async (world) => {

@@ -1,8 +1,8 @@
 /** A step polls with `RetryAfter` for longer than `maxMs`, and meets several outages. */
 import { RetryAfter } from 'millrace'
 import { expect, it } from 'vitest'
-import { inVirtualTime, wait } from '../../../support/workflow/world.js'
-import { HOUR, MINUTE, now, refused, Service, serve } from './shop.js'
+import { inVirtualTime, wait } from '../../../support/workflow/world.ts'
+import { HOUR, MINUTE, now, refused, Service, serve } from './shop.ts'
 
 it.each([
   ['two outages', 1, (minute: number) => minute % 130 < 10],

@@ -1,8 +1,8 @@
 /** How the probes of a service that hangs share the lanes with other work. */
 import type { Run } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, all, inVirtualTime, range, wait } from '../../../support/workflow/world.js'
-import { MINUTE, now, refused, Service, serve } from './shop.js'
+import { aborted, all, inVirtualTime, range, wait } from '../../../support/workflow/world.ts'
+import { MINUTE, now, refused, Service, serve } from './shop.ts'
 
 const TIMEOUT_MS = 30_000
 

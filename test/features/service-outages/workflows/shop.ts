@@ -2,7 +2,7 @@
 import type { Failure, MillraceWarning } from 'millrace'
 import type { Run, Workflow, WorkflowOptions, WorkflowWorkerOptions } from 'millrace/workflow'
 import { asyncScheduler } from 'rxjs'
-import type { World } from '../../../support/workflow/world.js'
+import type { World } from '../../../support/workflow/world.ts'
 
 export const MINUTE = 60_000
 export const HOUR = 60 * MINUTE

@@ -2,8 +2,8 @@
 import { RetryAfter } from 'millrace'
 import { type DoOptions, NonRetryableError, type Run, type WorkflowWorkerOptions } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { aborted, all, DAY, inVirtualTime, range, wait } from '../../../support/workflow/world.js'
-import { HOUR, MINUTE, now, refused, Service, serve, serverError } from './shop.js'
+import { aborted, all, DAY, inVirtualTime, range, wait } from '../../../support/workflow/world.ts'
+import { HOUR, MINUTE, now, refused, Service, serve, serverError } from './shop.ts'
 
 describe('under runWorker', () => {
   it.each([

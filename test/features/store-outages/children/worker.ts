@@ -3,8 +3,8 @@ import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { work } from '../../../support/worker.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { work } from '../../../support/worker.ts'
 
 keepSteadyTime()
 

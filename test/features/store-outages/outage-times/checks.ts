@@ -1,6 +1,6 @@
 /** The promises of `waitForStoreMs` about each message. They hold in a play without an outage too, and then without any slack. */
-import type { Played } from './play.js'
-import type { Outage, Program } from './programs.js'
+import type { Played } from './play.ts'
+import type { Outage, Program } from './programs.ts'
 
 const MAX_LATE_MS = 10_000
 

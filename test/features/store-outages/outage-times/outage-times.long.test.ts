@@ -1,10 +1,10 @@
 /** Under `waitForStoreMs`, an outage changes only the time at which a producer's messages run. */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { scaled } from '../../../support/scale.js'
-import { breachesIn } from './checks.js'
-import { play } from './play.js'
-import { type Program, programs } from './programs.js'
+import { scaled } from '../../../support/scale.ts'
+import { breachesIn } from './checks.ts'
+import { play } from './play.ts'
+import { type Program, programs } from './programs.ts'
 
 async function keepsItsPromises(program: Program): Promise<void> {
   const { outage } = program

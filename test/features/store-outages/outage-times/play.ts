@@ -2,8 +2,8 @@
 import { BackendUnavailableError, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
-import { frames } from '../../../support/marbles/handlers.js'
-import type { Call, Outage, Program } from './programs.js'
+import { frames } from '../../../support/marbles/handlers.ts'
+import type { Call, Outage, Program } from './programs.ts'
 
 /** A call, and what became of it. The payload of a message is the `index` of its enqueue. */
 export type Played = Call & {

@@ -3,7 +3,7 @@ import { Queue } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { Schedules } from 'millrace/workflow'
 import pg from 'pg'
-import { change } from '../reports.js'
+import { change } from '../reports.ts'
 
 const [url, schema, way, point] = process.argv.slice(2)
 const client = new pg.Client(url)

@@ -1,10 +1,10 @@
 /** Runs one load of the benches under one meter, and prints the figures of one operation. */
 import { Session } from 'node:inspector/promises'
 import { GCProfiler, promiseHooks } from 'node:v8'
-import { promotedBytes } from '../../../../bench/support/old-generation.js'
-import { type Build, messages, type Round, type Sink } from '../../../../bench/support/release/loads.js'
-import { rows } from '../../../../bench/support/release/rows.js'
-import { waitingHandlers } from '../waiting-handlers.js'
+import { promotedBytes } from '../../../../bench/support/old-generation.ts'
+import { type Build, messages, type Round, type Sink } from '../../../../bench/support/release/loads.ts'
+import { rows } from '../../../../bench/support/release/rows.ts'
+import { waitingHandlers } from '../waiting-handlers.ts'
 
 const LANES = 8
 const LOADS = {

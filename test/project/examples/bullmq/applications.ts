@@ -8,8 +8,8 @@ import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { onTestFinished } from 'vitest'
 import { BullQueue, BullWorker } from '../../../support/clients/bullmq.js'
-import { programOf } from '../../../support/examples/recipes/excerpt.js'
-import { quoted } from './comparing.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.ts'
+import { quoted } from './comparing.ts'
 
 export const PAGE = 'manual/from-bullmq'
 const excerpt = (from: string, until: string, result: string) =>

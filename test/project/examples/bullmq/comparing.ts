@@ -1,7 +1,7 @@
 /** Runs one program on another library and on Millrace. */
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
-import { until } from '../../../support/wait.js'
+import { until } from '../../../support/wait.ts'
 
 const PAGE_TEXT = ['from-bullmq', 'coming-from']
   .map((page) => readFileSync(new URL(`../../../../docs/manual/${page}.md`, import.meta.url), 'utf8'))

@@ -5,9 +5,9 @@ import { redisBackend } from 'millrace/redis'
 import { it } from 'vitest'
 import { moveJobs } from '../../../../examples/brokers/from-bullmq.js'
 import { BullQueue } from '../../../support/clients/bullmq.js'
-import { elapse } from '../../../support/real-time.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { elapse } from '../../../support/real-time.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 /** Longer than a broker's source waits for a `receive`. */

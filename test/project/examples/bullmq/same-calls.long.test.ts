@@ -1,16 +1,16 @@
 /** Runs each program on real BullMQ and on Millrace. Both must give the same calls, unless `from-bullmq.md` names the difference. */
 import { NonRetryableError, RetryAfter } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { bundled } from '../../../support/bundled.js'
-import { Child, STEADY } from '../../../support/child.js'
+import { bundled } from '../../../support/bundled.ts'
+import { Child, STEADY } from '../../../support/child.ts'
 import { BullWorker, DelayedError, UnrecoverableError } from '../../../support/clients/bullmq.js'
-import { programOf, schedulesUntil } from '../../../support/examples/recipes/excerpt.js'
-import { block, elapse, pause } from '../../../support/real-time.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { gate, until } from '../../../support/wait.js'
-import { OnBullMq, OnMillrace, PAGE, type Settings } from './applications.js'
-import { differs, fail, finish, playOn, printed, skipDelays, succeed, untilState, workOff } from './comparing.js'
+import { programOf, schedulesUntil } from '../../../support/examples/recipes/excerpt.ts'
+import { block, elapse, pause } from '../../../support/real-time.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { gate, until } from '../../../support/wait.ts'
+import { OnBullMq, OnMillrace, PAGE, type Settings } from './applications.ts'
+import { differs, fail, finish, playOn, printed, skipDelays, succeed, untilState, workOff } from './comparing.ts'
 
 ignoreStalls()
 const server = await startRedis()

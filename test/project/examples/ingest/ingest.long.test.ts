@@ -5,26 +5,26 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { range } from '../../../../conformance/wait.js'
-import { type Api, startApi, TEXTS_PER_CALL, vectorOf } from '../../../../examples/ingest/api.js'
-import { SearchIndex } from '../../../../examples/ingest/search-index.js'
-import { allBundled } from '../../../support/bundled.js'
-import { Child, STEADY } from '../../../support/child.js'
-import { expectation } from '../../../support/examples/expectation.js'
+import { range } from '../../../../conformance/wait.ts'
+import { type Api, startApi, TEXTS_PER_CALL, vectorOf } from '../../../../examples/ingest/api.ts'
+import { SearchIndex } from '../../../../examples/ingest/search-index.ts'
+import { allBundled } from '../../../support/bundled.ts'
+import { Child, STEADY } from '../../../support/child.ts'
+import { expectation } from '../../../support/examples/expectation.ts'
 import {
   type Address,
   documentOf,
   type Inbox,
   openInbox,
   paragraphsOf,
-} from '../../../support/examples/ingest/inbox.js'
-import { SERVERS, type Started } from '../../../support/examples/ingest/servers.js'
-import { Random } from '../../../support/random.js'
-import { HANG_MS, pause } from '../../../support/real-time.js'
-import { scaled } from '../../../support/scale.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
-import type { Order } from './children/worker.js'
+} from '../../../support/examples/ingest/inbox.ts'
+import { SERVERS, type Started } from '../../../support/examples/ingest/servers.ts'
+import { Random } from '../../../support/random.ts'
+import { HANG_MS, pause } from '../../../support/real-time.ts'
+import { scaled } from '../../../support/scale.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
+import type { Order } from './children/worker.ts'
 
 const STOPS = scaled(5)
 const KILLS = scaled(1)

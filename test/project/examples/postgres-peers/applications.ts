@@ -2,9 +2,9 @@
 import { EventEmitter } from 'node:events'
 import pg from 'pg'
 import { onTestFinished } from 'vitest'
-import { importPeer, installPeers } from '../../../../bench/support/peers.js'
-import type { PostgresServer } from '../../../support/servers/postgres/server.js'
-import { Application } from '../bullmq/applications.js'
+import { importPeer, installPeers } from '../../../../bench/support/peers.ts'
+import type { PostgresServer } from '../../../support/servers/postgres/server.ts'
+import { Application } from '../bullmq/applications.ts'
 
 installPeers()
 const { PgBoss } = await importPeer('pg-boss')

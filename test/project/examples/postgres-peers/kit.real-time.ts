@@ -1,12 +1,12 @@
 /** The parts that the comparisons with pg-boss and graphile-worker share. Both libraries are peers of the benches. */
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { PEERS_FOLDER } from '../../../../bench/support/peers.js'
-import { bundled } from '../../../support/bundled.js'
-import { Child, STEADY } from '../../../support/child.js'
-import { pause } from '../../../support/real-time.js'
-import { gate, until } from '../../../support/wait.js'
-import { finish } from '../bullmq/comparing.js'
+import { PEERS_FOLDER } from '../../../../bench/support/peers.ts'
+import { bundled } from '../../../support/bundled.ts'
+import { Child, STEADY } from '../../../support/child.ts'
+import { pause } from '../../../support/real-time.ts'
+import { gate, until } from '../../../support/wait.ts'
+import { finish } from '../bullmq/comparing.ts'
 
 const doomedWorker = await bundled(new URL('children/doomed-worker.ts', import.meta.url))
 

@@ -6,11 +6,11 @@ import { once } from 'node:events'
 import { batch, mergeMap, pipe, run, Topic } from 'millrace'
 import pg from 'pg'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { pause } from '../../../support/real-time.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { gate, until } from '../../../support/wait.js'
-import { OnMillrace } from '../bullmq/applications.js'
+import { pause } from '../../../support/real-time.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { gate, until } from '../../../support/wait.ts'
+import { OnMillrace } from '../bullmq/applications.ts'
 import {
   differs,
   fail,
@@ -21,9 +21,9 @@ import {
   succeed,
   untilState,
   workOff,
-} from '../bullmq/comparing.js'
-import { OnGraphile, OnPgBoss } from './applications.js'
-import { addAroundOneJob, crash } from './kit.real-time.js'
+} from '../bullmq/comparing.ts'
+import { OnGraphile, OnPgBoss } from './applications.ts'
+import { addAroundOneJob, crash } from './kit.real-time.ts'
 
 ignoreStalls()
 const server = await startPostgres()

@@ -4,7 +4,7 @@
  */
 import type { Delivery } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
-import { wait } from '../../../support/pipelines.js'
+import { wait } from '../../../support/pipelines.ts'
 
 const CALL_MS = 10
 const RESTART_MS = 200

@@ -3,9 +3,9 @@ import { abortable } from 'abort-controller-x'
 import { batch } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it } from 'vitest'
-import { programOf } from '../../../support/examples/recipes/excerpt.js'
-import { coroutines, forEver, NUMBERS, namesOf, RECIPES, type Recipe } from './recipes.js'
-import { sweepRecipe } from './sweep.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.ts'
+import { coroutines, forEver, NUMBERS, namesOf, RECIPES, type Recipe } from './recipes.ts'
+import { sweepRecipe } from './sweep.ts'
 
 /** These leave the acks to Millrace, but pass a signal on, or cancel their own work. */
 const CANCELLED: Record<string, Recipe> = {

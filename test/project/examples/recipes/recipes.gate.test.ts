@@ -1,10 +1,10 @@
 /** Each recipe of the documents that acks or drops messages runs through a bad week, and must lose nothing. */
 import { marbles } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { blocksIn, PAGES, programOf } from '../../../support/examples/recipes/excerpt.js'
-import { listed } from '../../../support/splits/kit.js'
-import { badWeek } from './bad-week.js'
-import { NUMBERS, namesOf, RECIPES } from './recipes.js'
+import { blocksIn, PAGES, programOf } from '../../../support/examples/recipes/excerpt.ts'
+import { listed } from '../../../support/splits/kit.ts'
+import { badWeek } from './bad-week.ts'
+import { NUMBERS, namesOf, RECIPES } from './recipes.ts'
 
 /** A part of each other block that settles messages, and why a bad week says nothing about that block. */
 const EXEMPT = {

@@ -5,9 +5,9 @@ import { ReadableStream, WritableStream } from 'node:stream/web'
 import { abortable, all, race, spawn } from 'abort-controller-x'
 import { bytes, type Delivery, runWorker } from 'millrace'
 import type { MarbleHelpers } from 'millrace/testing'
-import { type Excerpt, programOf } from '../../../support/examples/recipes/excerpt.js'
-import { upTo, wait } from '../../../support/pipelines.js'
-import type { Week } from './bad-week.js'
+import { type Excerpt, programOf } from '../../../support/examples/recipes/excerpt.ts'
+import { upTo, wait } from '../../../support/pipelines.ts'
+import type { Week } from './bad-week.ts'
 
 export interface Recipe extends Excerpt {
   /** The code's name for its queue. */

@@ -5,9 +5,9 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { range } from 'rxjs'
 import { expect, it } from 'vitest'
-import { programOf } from '../../../support/examples/recipes/excerpt.js'
-import { onFakeClock, pass } from '../../../support/fake-clock.js'
-import { stopAt, upTo } from '../../../support/pipelines.js'
+import { programOf } from '../../../support/examples/recipes/excerpt.ts'
+import { onFakeClock, pass } from '../../../support/fake-clock.ts'
+import { stopAt, upTo } from '../../../support/pipelines.ts'
 
 const TROUBLE_MS = 600_000
 const unauthorised = programOf({ page: 'manual/outages', from: 'if (response.status === 401)' })

@@ -2,8 +2,8 @@
 import { abortable, catchAbortError } from 'abort-controller-x'
 import type { Delivery, QueueSource } from 'millrace'
 import { cancelSweep, type MarbleHelpers } from 'millrace/testing'
-import { wait } from '../../../support/pipelines.js'
-import type { Week } from './bad-week.js'
+import { wait } from '../../../support/pipelines.ts'
+import type { Week } from './bad-week.ts'
 
 const CALL_MS = 3
 

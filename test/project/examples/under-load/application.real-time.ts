@@ -1,9 +1,9 @@
 /** The program of `from-bullmq.md` that keeps BullMQ's behaviour. The section on pg-boss builds on it too. */
 import { type Backend, Queue } from 'millrace'
 import { expect } from 'vitest'
-import { schedulesUntil } from '../../../support/examples/recipes/excerpt.js'
-import { evaluate, replaced, Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.real-time.js'
+import { schedulesUntil } from '../../../support/examples/recipes/excerpt.ts'
+import { evaluate, replaced, Samples } from './samples.ts'
+import { FAILING, LANES, LEASE_MS, type Service, sorted } from './service.real-time.ts'
 
 export const fromBullMq = new Samples('from-bullmq')
 const PRINTED = fromBullMq.block('await jobs.runWorker(perform')

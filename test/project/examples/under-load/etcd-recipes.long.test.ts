@@ -2,11 +2,11 @@
 import { BackendUnavailableError, json, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { afterAll, expect, it } from 'vitest'
-import { pause } from '../../../support/real-time.js'
-import { startEtcd } from '../../../support/servers/etcd-server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, onLanes, runAsServices, type Service } from './service.real-time.js'
+import { pause } from '../../../support/real-time.ts'
+import { startEtcd } from '../../../support/servers/etcd-server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { Samples } from './samples.ts'
+import { FAILING, LANES, LEASE_MS, onLanes, runAsServices, type Service } from './service.real-time.ts'
 
 ignoreStalls()
 const server = await startEtcd()

@@ -1,9 +1,9 @@
 /** Runs the sample "Send each event of a job to a client" of `topics.md`. */
 import { Topic } from 'millrace'
 import { expect } from 'vitest'
-import type { Application } from './application.real-time.js'
-import { evaluate, replaced } from './samples.js'
-import { DATE, DEAD, FAILING, LANES, LEASE_MS, ROWS } from './service.real-time.js'
+import type { Application } from './application.real-time.ts'
+import { evaluate, replaced } from './samples.ts'
+import { DATE, DEAD, FAILING, LANES, LEASE_MS, ROWS } from './service.real-time.ts'
 
 const EVENTS = ROWS.slice(0, 30).map((number) => ({ number, at: DATE }))
 const END = 'the end\n'

@@ -3,11 +3,11 @@ import { Readable } from 'node:stream'
 import { json, Queue, Topic } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Application, type Changes } from './application.real-time.js'
-import { replaced, Samples } from './samples.js'
-import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.real-time.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { Application, type Changes } from './application.real-time.ts'
+import { replaced, Samples } from './samples.ts'
+import { FAILING, LANES, LEASE_MS, runAsServices, type Service, sorted } from './service.real-time.ts'
 
 ignoreStalls()
 const server = await startPostgres({ settings: { max_connections: 400 } })

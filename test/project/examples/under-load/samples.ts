@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 import * as millrace from 'millrace'
-import { blocksIn } from '../../../support/examples/recipes/excerpt.js'
+import { blocksIn } from '../../../support/examples/recipes/excerpt.ts'
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor
 const OPTIONS = /^\w+: /

@@ -8,8 +8,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { beforeAll, expect, it } from 'vitest'
-import { elapse, HANG_MS } from '../../../support/real-time.js'
-import { gate, until } from '../../../support/wait.js'
+import { elapse, HANG_MS } from '../../../support/real-time.ts'
+import { gate, until } from '../../../support/wait.ts'
 
 export const LANES = 24
 export const ROWS = Array.from({ length: 2_000 }, (_, row) => row)

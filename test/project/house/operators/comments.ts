@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as millrace from 'millrace'
-import { blocks, ROOT } from '../../../../site/page.js'
-import { GROUPS } from './scenes.js'
+import { blocks, ROOT } from '../../../../site/page.ts'
+import { GROUPS } from './scenes.ts'
 
 const FOLDER = join(ROOT, 'src/operators')
 const NOT_OPERATORS = ['adaptive', 'batchSignal']

@@ -8,12 +8,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { parseDiagram } from '../../../../site/diagram.js'
-import { ROOT } from '../../../../site/page.js'
-import { blocksOf } from '../../../support/examples/document-code.js'
-import { entriesOf, OPERATORS, updateIndex } from './comments.js'
-import { play } from './play.js'
-import { GROUPS } from './scenes.js'
+import { parseDiagram } from '../../../../site/diagram.ts'
+import { ROOT } from '../../../../site/page.ts'
+import { blocksOf } from '../../../support/examples/document-code.ts'
+import { entriesOf, OPERATORS, updateIndex } from './comments.ts'
+import { play } from './play.ts'
+import { GROUPS } from './scenes.ts'
 
 const INDEX = join(ROOT, 'docs/manual/operators.md')
 const SCENES = Object.assign({}, ...Object.values(GROUPS))

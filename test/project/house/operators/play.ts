@@ -6,7 +6,7 @@
 import * as millrace from 'millrace'
 import { type Arrival, type MarbleHelpers, marbles, type TestQueue } from 'millrace/testing'
 import * as rx from 'rxjs'
-import type { Diagram } from '../../../../site/diagram.js'
+import type { Diagram } from '../../../../site/diagram.ts'
 
 const LAST_FRAME = 40
 

@@ -1,6 +1,6 @@
 /** The functions that the diagram of each operator calls. The index lists the operators in these groups, and in this order. */
 import { Outage } from 'millrace'
-import type { Scene } from './play.js'
+import type { Scene } from './play.ts'
 
 const PARTS = { a: ['1', '2', '3'], b: ['4', '5'] }
 const split = (payload: keyof typeof PARTS) => PARTS[payload]

@@ -1,14 +1,14 @@
 import { cpSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { ROOT } from '../../../support/package/run.js'
-import { useBrowser } from '../../../support/page/tab.real-time.js'
-import { HANG_MS } from '../../../support/real-time.js'
-import { startEtcd } from '../../../support/servers/etcd-server.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
-import type { Project } from '../project.js'
-import { Application, installCopy, TERMINATED } from './application.real-time.js'
+import { ROOT } from '../../../support/package/run.ts'
+import { useBrowser } from '../../../support/page/tab.real-time.ts'
+import { HANG_MS } from '../../../support/real-time.ts'
+import { startEtcd } from '../../../support/servers/etcd-server.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
+import type { Project } from '../project.ts'
+import { Application, installCopy, TERMINATED } from './application.real-time.ts'
 
 const { newTab } = useBrowser()
 const JEST = ['node_modules/.bin/jest', '--json', '--runInBand', `--testTimeout=${HANG_MS}`]

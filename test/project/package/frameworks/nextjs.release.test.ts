@@ -1,11 +1,11 @@
 import { appendFileSync, mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { listening } from '../../../support/http/mounted/mounts.js'
-import { useBrowser } from '../../../support/page/tab.real-time.js'
-import { until } from '../../../support/wait.js'
-import { Project } from '../project.js'
-import { Application, installCopy, stop, TERMINATED } from './application.real-time.js'
+import { listening } from '../../../support/http/mounted/mounts.ts'
+import { useBrowser } from '../../../support/page/tab.real-time.ts'
+import { until } from '../../../support/wait.ts'
+import { Project } from '../project.ts'
+import { Application, installCopy, stop, TERMINATED } from './application.real-time.ts'
 
 const { newTab } = useBrowser()
 

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { ROOT } from '../../../support/package/run.js'
-import { useBrowser } from '../../../support/page/tab.real-time.js'
-import type { Project } from '../project.js'
-import { Application, installCopy } from './application.real-time.js'
+import { ROOT } from '../../../support/package/run.ts'
+import { useBrowser } from '../../../support/page/tab.real-time.ts'
+import type { Project } from '../project.ts'
+import { Application, installCopy } from './application.real-time.ts'
 
 const { newTab } = useBrowser()
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
 import { beforeAll, describe, expect, inject, it } from 'vitest'
-import { blocksOf } from '../../../support/examples/document-code.js'
-import { ROOT } from '../../../support/package/run.js'
-import { HANG_MS } from '../../../support/real-time.js'
-import { Project } from '../project.js'
+import { blocksOf } from '../../../support/examples/document-code.ts'
+import { ROOT } from '../../../support/package/run.ts'
+import { HANG_MS } from '../../../support/real-time.ts'
+import { Project } from '../project.ts'
 
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')
 const GUIDE = blocksOf(read('docs/guide/8-tests.md'), 'ts').map((code) => ({ file: code.split(/\s/)[1] ?? '', code }))

@@ -1,5 +1,5 @@
-import { installCopy } from '../frameworks/application.real-time.js'
-import type { Project } from '../project.js'
+import { installCopy } from '../frameworks/application.real-time.ts'
+import type { Project } from '../project.ts'
 
 /** Installs the ORMs outside the checkout, and generates the contract of Prisma 8 and the client of Prisma 7. */
 export async function installOrms(): Promise<Project> {

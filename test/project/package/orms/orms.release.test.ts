@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { ROOT } from '../../../support/package/run.js'
-import { HANG_MS } from '../../../support/real-time.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import type { Project } from '../project.js'
-import { installOrms } from './install.real-time.js'
+import { ROOT } from '../../../support/package/run.ts'
+import { HANG_MS } from '../../../support/real-time.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import type { Project } from '../project.ts'
+import { installOrms } from './install.real-time.ts'
 
 const page = readFileSync(join(ROOT, 'docs/manual/transactions.md'), 'utf8')
 const blocks = Object.fromEntries(

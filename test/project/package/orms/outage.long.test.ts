@@ -1,10 +1,10 @@
 /** Stops a real PostgreSQL under the ORMs that wrap the errors of their driver. */
 import { join } from 'node:path'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import { spawnGuarded } from '../../../support/servers/guarded-process.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { until } from '../../../support/wait.js'
-import { installOrms } from './install.real-time.js'
+import { spawnGuarded } from '../../../support/servers/guarded-process.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { until } from '../../../support/wait.ts'
+import { installOrms } from './install.real-time.ts'
 
 const GOOD = Array.from({ length: 70 }, (_, n) => `sku-${n}`)
 const BAD = 'connection timed out'

@@ -2,14 +2,14 @@
 import { appendFileSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest'
-import { blocksOf } from '../../../support/examples/document-code.js'
-import { ROOT } from '../../../support/package/run.js'
-import { ProcessGroup } from '../../../support/process-group.real-time.js'
-import { pause } from '../../../support/real-time.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
-import { until } from '../../../support/wait.js'
-import { installCopy } from '../frameworks/application.real-time.js'
-import type { Project } from '../project.js'
+import { blocksOf } from '../../../support/examples/document-code.ts'
+import { ROOT } from '../../../support/package/run.ts'
+import { ProcessGroup } from '../../../support/process-group.real-time.ts'
+import { pause } from '../../../support/real-time.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
+import { until } from '../../../support/wait.ts'
+import { installCopy } from '../frameworks/application.real-time.ts'
+import type { Project } from '../project.ts'
 
 /** Longer than the time in which a second signal counts as an echo. */
 const LATER_MS = 600

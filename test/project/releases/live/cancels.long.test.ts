@@ -3,11 +3,11 @@ import { Queue } from 'millrace'
 import { postgresSchema } from 'millrace/postgres'
 import { Schedules } from 'millrace/workflow'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { importFrom } from './process.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { importFrom } from './process.ts'
 
 ignoreStalls()
 

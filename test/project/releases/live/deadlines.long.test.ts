@@ -1,12 +1,12 @@
 /** The last release drops a message that expires in an outage, and leaves no dead letter to a worker. It shares a queue with today's code. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { served } from '../../../support/http/client.js'
-import { upTo } from '../../../support/pipelines.js'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { until } from '../../../support/wait.js'
-import { Process } from './process.js'
+import { served } from '../../../support/http/client.ts'
+import { upTo } from '../../../support/pipelines.ts'
+import { startStores } from '../../../support/releases/stores/stores.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { until } from '../../../support/wait.ts'
+import { Process } from './process.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000

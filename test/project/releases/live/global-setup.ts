@@ -1,6 +1,6 @@
 import type { TestProject } from 'vitest/node'
-import { NEWEST, TODAY } from '../../../support/releases/versions.js'
-import { buildReleases } from './releases.js'
+import { NEWEST, TODAY } from '../../../support/releases/versions.ts'
+import { buildReleases } from './releases.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {

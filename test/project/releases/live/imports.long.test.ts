@@ -1,9 +1,9 @@
 /** The last release and today's code take turns on one file, as in a rolling deploy or a rollback. */
 import { expect, it } from 'vitest'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { NEWEST, TODAY } from '../../../support/releases/versions.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
+import { NEWEST, TODAY } from '../../../support/releases/versions.ts'
 import { BAD_ROWS, ROWS, range, UNNAMED_TWINS } from './children/imports.js'
-import { Process } from './process.js'
+import { Process } from './process.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 

@@ -1,10 +1,10 @@
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
 import { expect, it, onTestFinished } from 'vitest'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Process } from './process.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

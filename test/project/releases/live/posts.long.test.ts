@@ -1,11 +1,11 @@
 /** On PostgreSQL, the last release shares a queue with enqueues that have found its lock busy. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { Stage } from '../../../support/sources/postgres/posts/stage.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Process } from './process.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { Stage } from '../../../support/sources/postgres/posts/stage.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

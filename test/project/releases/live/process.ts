@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { inject } from 'vitest'
-import { Child } from '../../../support/child.js'
+import { Child } from '../../../support/child.ts'
 
 const PROGRAM = fileURLToPath(new URL('children/program.mjs', import.meta.url))
 

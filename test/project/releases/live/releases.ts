@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
-import { packed } from '../../../support/package/pack.js'
-import { run } from '../../../support/package/run.js'
-import { buildSteps, checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { TODAY } from '../../../support/releases/versions.js'
+import { packed } from '../../../support/package/pack.ts'
+import { run } from '../../../support/package/run.ts'
+import { buildSteps, checkOutRelease, ROOT } from '../../../support/releases/live/build-release.ts'
+import { TODAY } from '../../../support/releases/versions.ts'
 
 /** The modules that the tests load. The older releases lack some. */
 const ENTRIES = [

@@ -2,12 +2,12 @@
 import * as sqlite from 'millrace/sqlite'
 import * as workflow from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { freshPath } from '../../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { freshPath } from '../../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
 import { ALL_ROWS, billing, shipping } from './children/retries.js'
-import { importFrom } from './process.js'
+import { importFrom } from './process.ts'
 
 ignoreStalls()
 

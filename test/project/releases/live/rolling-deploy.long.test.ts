@@ -1,10 +1,10 @@
 /** The last release and today's code share a store, as in a rolling deploy and in a rollback. */
 import { describe, expect, it } from 'vitest'
-import { endLeases } from '../../../support/end-leases.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { NEWEST, TODAY } from '../../../support/releases/versions.js'
-import { scaled } from '../../../support/scale.js'
-import { Process } from './process.js'
+import { endLeases } from '../../../support/end-leases.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { NEWEST, TODAY } from '../../../support/releases/versions.ts'
+import { scaled } from '../../../support/scale.ts'
+import { Process } from './process.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 

@@ -1,12 +1,12 @@
 /** A cancel names the run that its user has seen. The last release may have started that run, or may be its worker. */
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
 import { openBank } from './children/bank.js'
-import { Process } from './process.js'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

@@ -1,11 +1,11 @@
 /** Processes of the last release and of today agree on whether the code or `configure` has changed a setting last. */
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { onDriver } from '../../../../src/diagnosis/open.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { Process } from './process.js'
+import { onDriver } from '../../../../src/diagnosis/open.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

@@ -1,15 +1,15 @@
 /** Workers of the last release and of today share runs that take turns. No run, no start and no place is lost. */
 import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
-import { World } from '../../../support/workflow/world.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
+import { World } from '../../../support/workflow/world.ts'
 import { openBank } from './children/bank.js'
 import { ONE_FOR_EACH_KEY, startInTurn } from './children/fill-turns.js'
-import { Process } from './process.js'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

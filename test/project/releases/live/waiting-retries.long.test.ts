@@ -1,10 +1,10 @@
 /** The last release knows no retry that is due, and shares a queue with a process that lists them. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { Process } from './process.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import { startStores } from '../../../support/releases/stores/stores.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { Process } from './process.ts'
 
 const { empty } = await startStores({ withPostgres: true })
 const HOUR_MS = 3_600_000

@@ -1,11 +1,11 @@
 /** On Redis, the workers of the last release and of today wait on one list. */
 import { expect, it } from 'vitest'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { Fleet } from '../../../support/sources/redis/fleet.js'
-import { freshServer } from '../../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
-import { Process } from './process.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { Fleet } from '../../../support/sources/redis/fleet.ts'
+import { freshServer } from '../../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
+import { Process } from './process.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** Lets the releases write the stores in `stores/written`. Writes only the missing ones: a written store never changes. */
 import { existsSync } from 'node:fs'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { fileOf, writeDump } from '../../../support/releases/stores/dumps.js'
-import { type Kind, type Store, startStores } from '../../../support/releases/stores/stores.js'
+import { fileOf, writeDump } from '../../../support/releases/stores/dumps.ts'
+import { type Kind, type Store, startStores } from '../../../support/releases/stores/stores.ts'
 import {
   NEWEST,
   OLDEST,
@@ -21,13 +21,13 @@ import {
   WITH_ROUNDS,
   WITH_SPLITS,
   WITH_TURNS,
-} from '../../../support/releases/versions.js'
-import { maskFolders } from '../stores/folders.js'
-import { leftoversOn } from '../stores/leftovers/all.js'
-import { sideOf } from '../stores/leftovers/leftover.js'
+} from '../../../support/releases/versions.ts'
+import { maskFolders } from '../stores/folders.ts'
+import { leftoversOn } from '../stores/leftovers/all.ts'
+import { sideOf } from '../stores/leftovers/leftover.ts'
 import { CENTURY_MS, SOON_MS } from './children/shop.js'
-import { importFrom, Process } from './process.js'
-import { buildReleases } from './releases.js'
+import { importFrom, Process } from './process.ts'
+import { buildReleases } from './releases.ts'
 
 const { empty, postgres } = await startStores({ withPostgres: true })
 

@@ -9,10 +9,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
-import { ProcessGroup } from '../../../support/process-group.real-time.js'
-import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { NEWEST } from '../../../support/releases/versions.js'
-import { EXCEPTIONS } from './exceptions.js'
+import { ProcessGroup } from '../../../support/process-group.real-time.ts'
+import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.ts'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { EXCEPTIONS } from './exceptions.ts'
 
 /** The tests of the release that run its samples. Those that compare a sample with another library are left out. */
 const TESTS = {

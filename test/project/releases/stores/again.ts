@@ -1,8 +1,8 @@
 /** The runs that a release has stored in `live/children/fill-again.js` get the right input, value and steps under today's code. */
 import * as library from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Kind, Written } from '../../../support/releases/stores/stores.js'
-import { WITH_PREVIOUS_TAG } from '../../../support/releases/versions.js'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
+import { WITH_PREVIOUS_TAG } from '../../../support/releases/versions.ts'
 import { openDesk } from '../live/children/fill-again.js'
 import { reach } from '../live/children/fill-shop.js'
 

@@ -1,9 +1,9 @@
 /** The runs that a release has stored in `live/children/fill-bank.js` go on under today's code, and repeat no effect. */
 import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import type { Kind, Written } from '../../../support/releases/stores/stores.js'
-import { WITH_WHEN_LATE } from '../../../support/releases/versions.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
+import { WITH_WHEN_LATE } from '../../../support/releases/versions.ts'
 import { openBank } from '../live/children/bank.js'
 import { reach } from '../live/children/fill-shop.js'
 import { LARGE } from '../live/children/shop.js'

@@ -1,9 +1,9 @@
 /** The routed letters that a release has left in `live/children/fill-codecs.js`. */
 import { bytes, json, Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { WITH_LETTER_FORMATS, WITH_NAMED_CODECS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { WITH_LETTER_FORMATS, WITH_NAMED_CODECS } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 import { tripsOf } from '../live/children/fill-codecs.js'
 
 ignoreStalls()

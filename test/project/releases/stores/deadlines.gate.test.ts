@@ -2,10 +2,10 @@
 import { Queue } from 'millrace'
 import * as library from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { runStoresOf, WITH_DEADLINES } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { runStoresOf, WITH_DEADLINES } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 import { LONG_ERROR, LONG_INTEGER, NAMES_ITS_DEFAULT, openInvoices } from '../live/children/fill-deadlines.js'
 
 ignoreStalls()

@@ -1,4 +1,4 @@
-import { NEWEST } from '../../../support/releases/versions.js'
-import { testUnfinishedWork } from './unfinished-work.js'
+import { NEWEST } from '../../../support/releases/versions.ts'
+import { testUnfinishedWork } from './unfinished-work.ts'
 
 await testUnfinishedWork((release) => release !== NEWEST)

@@ -1,10 +1,10 @@
 /** The files that a release has begun in `live/children/fill-imports.js` resume under today's code. Its limits and reports count too. */
 import * as library from 'millrace'
 import { expect, it } from 'vitest'
-import { millrace } from '../../../support/cli/in-process.js'
-import { all } from '../../../support/releases/stores/expectations.js'
-import type { Kind, Written } from '../../../support/releases/stores/stores.js'
-import { WITH_OUTAGES } from '../../../support/releases/versions.js'
+import { millrace } from '../../../support/cli/in-process.ts'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
+import { WITH_OUTAGES } from '../../../support/releases/versions.ts'
 import { limitedCalls } from '../live/children/fill-imports.js'
 import { importFile, ROWS, range, rowOf, UNNAMED_TWINS } from '../live/children/imports.js'
 

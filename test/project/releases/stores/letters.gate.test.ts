@@ -1,10 +1,10 @@
 /** The routed letters, the receipt and the aged keys that a release has left in `live/children/fill-letters.js`. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { drainPayloads } from '../../../../conformance/steps.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { WITH_RECEIPTS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { drainPayloads } from '../../../../conformance/steps.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { WITH_RECEIPTS } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 import { OWN } from '../live/children/fill-letters.js'
 
 ignoreStalls()

@@ -1,10 +1,10 @@
 /** The marks of outages and the records of failing keys, which a release has left in `live/children/fill-marks.js`, still hold. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { DriverClient } from '../../../support/driver-client.js'
-import { all, payloadsOf } from '../../../support/releases/stores/expectations.js'
-import { type Kind, WORKFLOW_KINDS, type Written } from '../../../support/releases/stores/stores.js'
-import { WITH_KEY_LIMITS } from '../../../support/releases/versions.js'
+import { DriverClient } from '../../../support/driver-client.ts'
+import { all, payloadsOf } from '../../../support/releases/stores/expectations.ts'
+import { type Kind, WORKFLOW_KINDS, type Written } from '../../../support/releases/stores/stores.ts'
+import { WITH_KEY_LIMITS } from '../../../support/releases/versions.ts'
 import { KEY_ERROR, OUTAGE } from '../live/children/fill-marks.js'
 
 export function testMarks(written: Written, release: string): void {

@@ -1,8 +1,8 @@
 /** The messages that a release has left in an outage, in `live/children/fill-outages.js`, go on under today's code. */
 import * as library from 'millrace'
 import { expect, it } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import type { Kind, Written } from '../../../support/releases/stores/stores.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
 import { FIRST_UNSAVED_ROW, flowOf, HOOKS, refuse } from '../live/children/fill-outages.js'
 import { BAD_ROWS, ROWS, range } from '../live/children/imports.js'
 import { CENTURY_MS } from '../live/children/shop.js'

@@ -1,10 +1,10 @@
 /** What a release has left in `live/children/fill-overrides.js`. On PostgreSQL, 0.16.0 has obeyed the code instead of the operator. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { all, workOff } from '../../../support/releases/stores/expectations.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { WITH_OVERRIDES } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { all, workOff } from '../../../support/releases/stores/expectations.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { WITH_OVERRIDES } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 import { LARGE_RESULT, OVERRIDDEN } from '../live/children/fill-overrides.js'
 
 ignoreStalls()

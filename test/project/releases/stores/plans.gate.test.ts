@@ -2,11 +2,11 @@
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { DriverClient } from '../../../support/driver-client.js'
-import { all } from '../../../support/releases/stores/expectations.js'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { WITH_KEY_LIMITS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { DriverClient } from '../../../support/driver-client.ts'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
+import { WITH_KEY_LIMITS } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 import { PLANS, serveOrders } from '../live/children/fill-plans.js'
 
 ignoreStalls()

@@ -1,10 +1,10 @@
 /** The starts of a `rate` that a release has left in `writeRates` of `live/writing.release.test.ts`. */
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { drainPayloads } from '../../../../conformance/steps.js'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import { runStoresOf, WITH_RATES_IN_SQL } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { drainPayloads } from '../../../../conformance/steps.ts'
+import { startStores } from '../../../support/releases/stores/stores.ts'
+import { runStoresOf, WITH_RATES_IN_SQL } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

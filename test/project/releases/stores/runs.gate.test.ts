@@ -2,10 +2,10 @@
 import { Queue } from 'millrace'
 import * as library from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { all, idsIn } from '../../../support/releases/stores/expectations.js'
-import { type Kind, startStores } from '../../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
+import { all, idsIn } from '../../../support/releases/stores/expectations.ts'
+import { type Kind, startStores } from '../../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
 import { LARGE, openShop } from '../live/children/shop.js'
 
 ignoreStalls()

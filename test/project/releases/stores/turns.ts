@@ -1,9 +1,9 @@
 /** The runs that a release has stored in `live/children/fill-turns.js` keep their places and their turns under today's code. */
 import * as library from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { all } from '../../../support/releases/stores/expectations.js'
-import type { Kind, Written } from '../../../support/releases/stores/stores.js'
-import { World } from '../../../support/workflow/world.js'
+import { all } from '../../../support/releases/stores/expectations.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
+import { World } from '../../../support/workflow/world.ts'
 import { openBank } from '../live/children/bank.js'
 
 const BEHIND_A_PLACE = ['anna answered', 'anna low', 'anna queued', 'ben queued', 'ben returning']

@@ -1,14 +1,14 @@
 /** The runs, files and outages that a release has left unfinished go on under today's code. */
 import { describe } from 'vitest'
-import { startStores } from '../../../support/releases/stores/stores.js'
-import * as versions from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { testAgain } from './again.js'
-import { testClosures } from './closures.js'
-import { testImports } from './imports.js'
-import { testMarks } from './marks.js'
-import { testOutages } from './outages.js'
-import { testTurns } from './turns.js'
+import { startStores } from '../../../support/releases/stores/stores.ts'
+import * as versions from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { testAgain } from './again.ts'
+import { testClosures } from './closures.ts'
+import { testImports } from './imports.ts'
+import { testMarks } from './marks.ts'
+import { testOutages } from './outages.ts'
+import { testTurns } from './turns.ts'
 
 const { runStoresOf } = versions
 const PARTS = [

@@ -4,9 +4,9 @@ import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { planUpgrade, type UpgradeProgress, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { all, expectEveryKind, payloadsOf, REFUSED, settingsOf } from '../../../support/releases/stores/expectations.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { all, expectEveryKind, payloadsOf, REFUSED, settingsOf } from '../../../support/releases/stores/expectations.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

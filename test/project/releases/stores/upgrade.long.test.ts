@@ -3,10 +3,10 @@ import { Cluster } from 'ioredis'
 import { redisBackend } from 'millrace/redis'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { expectEveryKind, REFUSED, settingsOf } from '../../../support/releases/stores/expectations.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { startCluster } from '../../../support/servers/redis-cluster.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { expectEveryKind, REFUSED, settingsOf } from '../../../support/releases/stores/expectations.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { startCluster } from '../../../support/servers/redis-cluster.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,10 +1,10 @@
 /** The round of keys that a release has left in `writeRound` of `live/writing.release.test.ts`. */
 import { Queue } from 'millrace'
 import { expect, it } from 'vitest'
-import { drainPayloads } from '../../../../conformance/steps.js'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.js'
-import { WITH_ROUNDS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { drainPayloads } from '../../../../conformance/steps.ts'
+import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
+import { WITH_ROUNDS } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs'
 import { Queue, Topic } from 'millrace'
 import { planUpgrade, upgrade } from 'millrace/upgrade'
 import { describe, expect, it } from 'vitest'
-import { all, expectEveryKind, payloadsOf, workOff } from '../../../support/releases/stores/expectations.js'
-import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.js'
-import { OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_RETRIER, WITH_TURNS } from '../../../support/releases/versions.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { all, expectEveryKind, payloadsOf, workOff } from '../../../support/releases/stores/expectations.ts'
+import { KINDS, type Kind, startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
+import { OLDEST, SAME_FORMAT, WITH_CLOSURES, WITH_RETRIER, WITH_TURNS } from '../../../support/releases/versions.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -2,8 +2,8 @@
  * Reads the verbs, arguments and flags of the command from its parser.
  */
 import type { Command } from 'commander'
-import { programFor } from '../../../../src/cli/program.js'
-import type { Surface } from '../../../support/releases/surface/entries.js'
+import { programFor } from '../../../../src/cli/program.ts'
+import type { Surface } from '../../../support/releases/surface/entries.ts'
 
 export function readCommand(): Surface {
   const surface: Surface = new Map()

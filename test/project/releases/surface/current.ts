@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url'
-import type { Surface } from '../../../support/releases/surface/entries.js'
-import { readCommand } from './command.js'
-import { readRoutes } from './routes.js'
-import { readTypes } from './types.js'
+import type { Surface } from '../../../support/releases/surface/entries.ts'
+import { readCommand } from './command.ts'
+import { readRoutes } from './routes.ts'
+import { readTypes } from './types.ts'
 
 /** Reads the public surface of this checkout. */
 export async function readSurface(): Promise<Surface> {

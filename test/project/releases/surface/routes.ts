@@ -4,7 +4,7 @@
 import { Queue } from 'millrace'
 import { serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
-import type { Surface } from '../../../support/releases/surface/entries.js'
+import type { Surface } from '../../../support/releases/surface/entries.ts'
 
 export async function readRoutes(): Promise<Surface> {
   await using queue = new Queue('NAME', { backend: memoryBackend() })

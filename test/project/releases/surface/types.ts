@@ -16,8 +16,8 @@ import {
   TypeFlags,
   type Symbol as TypeSymbol,
 } from 'typescript/sync'
-import { ENTRY_FILES } from '../../../support/entry-files.js'
-import type { Direction, Surface } from '../../../support/releases/surface/entries.js'
+import { ENTRY_FILES } from '../../../support/entry-files.ts'
+import type { Direction, Surface } from '../../../support/releases/surface/entries.ts'
 
 /** Millrace makes these, and programs only pass them on. So their members need not work in both directions. */
 const MADE_BY_US = ['MillraceWarning', 'Delivery', 'Flow', 'ForwardTarget', 'QueueSource']

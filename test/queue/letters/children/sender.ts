@@ -1,6 +1,6 @@
 /** Sends letters back, and dies at the worst instant: the first queue has taken a page, and the sender does not know. */
 import { Queue } from 'millrace'
-import { backendOf } from '../../../../src/cli/store.js'
+import { backendOf } from '../../../../src/cli/store.ts'
 
 const [url, fromUrl, name, fromName] = process.argv.slice(2)
 const backend = backendOf(url, false, '')

@@ -1,12 +1,12 @@
 /** The brokers of a campaign, and the pipeline and the queues that a seed draws for one. */
 import { bytes, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { natsClusterRig } from '../../../support/broker/rigs/nats.js'
-import { rabbit4Rig } from '../../../support/broker/rigs/rabbit.js'
-import { motoRig } from '../../../support/broker/rigs/sqs.js'
-import type { Random } from '../../../support/random.js'
-import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
-import { allStepsOf, lanesOf, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
+import { natsClusterRig } from '../../../support/broker/rigs/nats.ts'
+import { rabbit4Rig } from '../../../support/broker/rigs/rabbit.ts'
+import { motoRig } from '../../../support/broker/rigs/sqs.ts'
+import type { Random } from '../../../support/random.ts'
+import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.ts'
+import { allStepsOf, lanesOf, type Pipeline, type Step } from '../../workload/pipelines/pipeline.ts'
 
 /** A rig chooses the kind of a queue by the first word of its name. */
 export const BROKERS = {

@@ -1,9 +1,9 @@
 /** What must hold for a round on a broker. The rules read only the notes, and the dead letters in the place that the user has named. */
-import type { Violation } from '../../workload/checker/check.js'
-import type { AppNote } from '../../workload/pipelines/app.js'
-import { Fate, idOf, missing } from '../../workload/pipelines/model.js'
-import { allStepsOf, type Pipeline } from '../../workload/pipelines/pipeline.js'
-import { BROKERS, MAX_DELIVERIES, type Plan } from './plan.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import type { AppNote } from '../../workload/pipelines/app.ts'
+import { Fate, idOf, missing } from '../../workload/pipelines/model.ts'
+import { allStepsOf, type Pipeline } from '../../workload/pipelines/pipeline.ts'
+import { BROKERS, MAX_DELIVERIES, type Plan } from './plan.ts'
 
 export type Note =
   | AppNote

@@ -2,14 +2,14 @@
 import { openSync, writeSync } from 'node:fs'
 import type { MillraceWarning, QueueSource } from 'millrace'
 import { type Broker, brokerSource } from 'millrace/broker'
-import type { RigQueue } from '../../../support/broker/rigs/rig.js'
-import { Random } from '../../../support/random.js'
-import { pause } from '../../../support/real-time.js'
-import { App, isOwnStop } from '../../workload/pipelines/app.js'
-import { compile } from '../../workload/pipelines/source.js'
-import type { ProcessOrders } from '../host.js'
-import { BROKERS, LEASE_MS, MAX_DELIVERIES, openRefused, type Plan } from './plan.js'
-import { idIn, type Note } from './rules.js'
+import type { RigQueue } from '../../../support/broker/rigs/rig.ts'
+import { Random } from '../../../support/random.ts'
+import { pause } from '../../../support/real-time.ts'
+import { App, isOwnStop } from '../../workload/pipelines/app.ts'
+import { compile } from '../../workload/pipelines/source.ts'
+import type { ProcessOrders } from '../host.ts'
+import { BROKERS, LEASE_MS, MAX_DELIVERIES, openRefused, type Plan } from './plan.ts'
+import { idIn, type Note } from './rules.ts'
 
 interface Orders extends ProcessOrders {
   readonly plan: Plan

@@ -1,14 +1,14 @@
 /** One process of a campaign. It says `ready`, works until it hears `end`, and must then exit by itself. */
 import { openSync, writeSync } from 'node:fs'
 import type { Backend } from 'millrace'
-import { backendOf, type Target } from '../../../support/campaign-target.js'
-import { Random } from '../../../support/random.js'
-import { Actor, type Queues } from '../../workload/actor.js'
-import { lineOf, type Note, witnessed } from '../../workload/history.js'
-import type { Plan } from '../../workload/plan.js'
-import { runProducer } from '../../workload/producer.js'
-import { runFinisher, runWorker } from '../../workload/workers.js'
-import type { ProcessOrders } from '../host.js'
+import { backendOf, type Target } from '../../../support/campaign-target.ts'
+import { Random } from '../../../support/random.ts'
+import { Actor, type Queues } from '../../workload/actor.ts'
+import { lineOf, type Note, witnessed } from '../../workload/history.ts'
+import type { Plan } from '../../workload/plan.ts'
+import { runProducer } from '../../workload/producer.ts'
+import { runFinisher, runWorker } from '../../workload/workers.ts'
+import type { ProcessOrders } from '../host.ts'
 
 interface Orders extends ProcessOrders {
   readonly role: 'producer' | 'worker' | 'finisher'

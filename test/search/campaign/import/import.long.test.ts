@@ -1,13 +1,13 @@
 /** A small import campaign. It bounds no time: the leases are long, and the test ends that of a killed process. */
 import { expect, it } from 'vitest'
-import { bundled } from '../../../support/bundled.js'
-import type { Target } from '../../../support/campaign-target.js'
-import { STEADY } from '../../../support/child.js'
-import { endLeases } from '../../../support/end-leases.js'
-import { HANG_MS } from '../../../support/real-time.js'
-import { scaled } from '../../../support/scale.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { IMPORT_STORES, IMPORT_WORKER, type ImportPlan, playImport } from './round.js'
+import { bundled } from '../../../support/bundled.ts'
+import type { Target } from '../../../support/campaign-target.ts'
+import { STEADY } from '../../../support/child.ts'
+import { endLeases } from '../../../support/end-leases.ts'
+import { HANG_MS } from '../../../support/real-time.ts'
+import { scaled } from '../../../support/scale.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { IMPORT_STORES, IMPORT_WORKER, type ImportPlan, playImport } from './round.ts'
 
 ignoreStalls()
 

@@ -1,6 +1,6 @@
 /** Judges the saves of the import campaign, one process after the other. */
-import type { Violation } from '../../workload/checker/check.js'
-import type { Save } from './worker.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import type { Save } from './worker.ts'
 
 export class Ledger {
   readonly violations: Violation[] = []

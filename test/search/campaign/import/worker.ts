@@ -3,10 +3,10 @@
 import { appendFileSync } from 'node:fs'
 import { catchAbortError } from 'abort-controller-x'
 import { Queue, run } from 'millrace'
-import { type Customer, importCustomers, type Upload } from '../../../../examples/import/pipeline.js'
-import { backendOf, type Target } from '../../../support/campaign-target.js'
-import { Random } from '../../../support/random.js'
-import { pause } from '../../../support/real-time.js'
+import { type Customer, importCustomers, type Upload } from '../../../../examples/import/pipeline.ts'
+import { backendOf, type Target } from '../../../support/campaign-target.ts'
+import { Random } from '../../../support/random.ts'
+import { pause } from '../../../support/real-time.ts'
 
 export interface Orders {
   readonly target: Target

@@ -1,6 +1,6 @@
 /** Judges a round of the outage campaign by what the tables and the queues hold at its end. */
-import type { Violation } from '../../workload/checker/check.js'
-import type { FailedCall, Order } from './worker.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import type { FailedCall, Order } from './worker.ts'
 
 export const TABLES = ['orders', 'rows'] as const
 const MAX_RECOVERY_MS = 60_000

@@ -2,7 +2,7 @@
 import { appendFileSync } from 'node:fs'
 import { batch, flatMapPayload, mergeMap, outlastOutages, pipe, Queue, run } from 'millrace'
 import pg from 'pg'
-import { backendOf, type Target } from '../../../support/campaign-target.js'
+import { backendOf, type Target } from '../../../support/campaign-target.ts'
 
 export interface Orders {
   readonly target: Target

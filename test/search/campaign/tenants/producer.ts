@@ -1,9 +1,9 @@
 /** Sends the messages of 10,000 tenants to the queue of one program. A few of the tenants send most messages. */
 import { type Backend, Queue } from 'millrace'
-import type { Random } from '../../../support/random.js'
-import type { ProgramName } from '../../workload/readme-programs.js'
-import type { Behaviour, Endpoints } from './endpoints.js'
-import type { Job } from './worker.js'
+import type { Random } from '../../../support/random.ts'
+import type { ProgramName } from '../../workload/readme-programs.ts'
+import type { Behaviour, Endpoints } from './endpoints.ts'
+import type { Job } from './worker.ts'
 
 const TENANTS = { healthy: 9_800, down: 200 }
 const PER_SECOND = { webhooks: 10, import: 1 }

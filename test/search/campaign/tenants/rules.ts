@@ -1,9 +1,9 @@
 /** Judges how long the healthy tenants of one program have waited: from the enqueue of a message to its last effect. */
-import type { Violation } from '../../workload/checker/check.js'
-import { quantile } from '../../workload/quantile.js'
-import { ROWS } from '../../workload/readme-programs.js'
-import type { Producer } from './producer.js'
-import type { Effect } from './worker.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import { quantile } from '../../workload/quantile.ts'
+import { ROWS } from '../../workload/readme-programs.ts'
+import type { Producer } from './producer.ts'
+import type { Effect } from './worker.ts'
 
 const MAX_WAIT_MS = 2_000
 

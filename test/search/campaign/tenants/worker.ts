@@ -1,8 +1,8 @@
 /** One process of the campaign for many tenants. It runs the webhook sender and the import until SIGTERM. */
 import { appendFileSync } from 'node:fs'
 import { Queue, RetryAfter } from 'millrace'
-import { backendOf, type Target } from '../../../support/campaign-target.js'
-import { PROGRAMS, type Row, runProgram } from '../../workload/readme-programs.js'
+import { backendOf, type Target } from '../../../support/campaign-target.ts'
+import { PROGRAMS, type Row, runProgram } from '../../workload/readme-programs.ts'
 
 export interface Orders {
   readonly target: Target

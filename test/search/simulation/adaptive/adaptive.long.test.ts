@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isGood, judge } from './judge.js'
+import { isGood, judge } from './judge.ts'
 
 it('adaptive is good with timeouts, in an outage and in a fleet', async () => {
   // These seeds have small services, so they play quickly. `npm run simulate -- --adaptive --seed N` shows one of them.

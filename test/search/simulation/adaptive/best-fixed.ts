@@ -1,7 +1,7 @@
 /** Searches the fixed concurrency with the highest goodput. It begins at the capacity, which no user knows. */
-import { type Figures, Play } from './play.js'
-import type { Scenario } from './scenario.js'
-import type { Sink } from './worker.js'
+import { type Figures, Play } from './play.ts'
+import type { Scenario } from './scenario.ts'
+import type { Sink } from './worker.ts'
 
 type Tried = Figures & { readonly lanes: number }
 

@@ -6,10 +6,10 @@
  *   best-fixed.ts  finds the yardstick
  *   program.ts     plays the seeds in a process of its own
  */
-import { runBundled } from '../simulator.js'
-import type { Figures } from './play.js'
-import type { Scenario } from './scenario.js'
-import type { Sink } from './worker.js'
+import { runBundled } from '../simulator.ts'
+import type { Figures } from './play.ts'
+import type { Scenario } from './scenario.ts'
+import type { Sink } from './worker.ts'
 
 const MIN_GOOD_SHARE = 0.85
 

@@ -1,11 +1,11 @@
 /** Plays one scenario with one rule for the concurrency. Its workers never stop: the next play drops their timers. */
 import { Queue, RetryAfter } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { Link, RELIABLE, simulatedStore } from '../network.js'
-import { Process, world } from '../world.js'
-import { CALLS_IN_A_ROW, type Scenario } from './scenario.js'
-import { Service } from './service.js'
-import { nothing, type Payload, type Program, type Request, type Rule, type Sink, startWorker, wait } from './worker.js'
+import { Random } from '../../../support/random.ts'
+import { Link, RELIABLE, simulatedStore } from '../network.ts'
+import { Process, world } from '../world.ts'
+import { CALLS_IN_A_ROW, type Scenario } from './scenario.ts'
+import { Service } from './service.ts'
+import { nothing, type Payload, type Program, type Request, type Rule, type Sink, startWorker, wait } from './worker.ts'
 
 const UNAVAILABLE = Object.assign(new Error('the service is unavailable'), { status: 503 })
 const BACKLOG = 800

@@ -1,9 +1,9 @@
 /** The program that `judge.ts` bundles and starts. */
-import '../world.js'
-import { bestFixed } from './best-fixed.js'
-import type { Verdict } from './judge.js'
-import { Play } from './play.js'
-import { drawScenario } from './scenario.js'
+import '../world.ts'
+import { bestFixed } from './best-fixed.ts'
+import type { Verdict } from './judge.ts'
+import { Play } from './play.ts'
+import { drawScenario } from './scenario.ts'
 
 Error.stackTraceLimit = 0
 const seeds: number[] = JSON.parse(process.argv[2] as string)

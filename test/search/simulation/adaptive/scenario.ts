@@ -1,6 +1,6 @@
 /** Draws a service and its workers. Seeds take the kinds in turn, so a run of seeds meets each kind equally often. */
-import { Random } from '../../../support/random.js'
-import type { ServicePlan } from './service.js'
+import { Random } from '../../../support/random.ts'
+import type { ServicePlan } from './service.ts'
 
 /** A play lasts so many times as long as a call, and its cold start counts. */
 export const CALLS_IN_A_ROW = 1_000

@@ -1,6 +1,6 @@
 /** A simulated service with a capacity. A call goes on after its client has given up. */
-import type { Random } from '../../../support/random.js'
-import { world } from '../world.js'
+import type { Random } from '../../../support/random.ts'
+import { world } from '../world.ts'
 
 export interface ServicePlan {
   /** The mean time of a call on the idle service. */

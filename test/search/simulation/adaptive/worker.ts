@@ -13,7 +13,7 @@ import {
   runWorker,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import type { Scenario } from './scenario.js'
+import type { Scenario } from './scenario.ts'
 
 const BATCH_SIZE = 4
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { search } from '../simulator.js'
+import { search } from '../simulator.ts'
 
 it('the advice for the first 80 pipelines nearly always raises their rate, and lowers none', async () => {
   const { broken, counts, trials } = await search({ from: 1, seeds: 80, family: 'advice' })

@@ -15,9 +15,9 @@ import {
   route,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import { Random } from '../../../support/random.js'
-import type { AdviceScenario, Step } from './scenario.js'
-import { Service } from './service.js'
+import { Random } from '../../../support/random.ts'
+import type { AdviceScenario, Step } from './scenario.ts'
+import { Service } from './service.ts'
 
 type Message = Delivery<number>
 type Operator = (flow: Observable<never>) => Observable<unknown>

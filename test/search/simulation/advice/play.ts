@@ -6,13 +6,13 @@
  *   remedies.ts  applies the advice
  */
 import { drawReport, type FlowReport, Queue, run } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { Link, RELIABLE, simulatedStore } from '../network.js'
-import type { Played, Trial } from '../play.js'
-import { Process, world } from '../world.js'
-import { pipelineOf, settingsOf } from './pipeline.js'
-import { applyAdvice } from './remedies.js'
-import type { AdviceScenario } from './scenario.js'
+import { Random } from '../../../support/random.ts'
+import { Link, RELIABLE, simulatedStore } from '../network.ts'
+import type { Played, Trial } from '../play.ts'
+import { Process, world } from '../world.ts'
+import { pipelineOf, settingsOf } from './pipeline.ts'
+import { applyAdvice } from './remedies.ts'
+import type { AdviceScenario } from './scenario.ts'
 
 /** The first report after this time gives the advice, and the acks count from here. */
 const WARM_UP_MS = 5_000

@@ -1,6 +1,6 @@
 /** Changes a scenario as a report advises. Where the advice names no amount, the value is doubled. */
 import type { Change, FlowReport } from 'millrace'
-import type { AdviceScenario, Limit, Step } from './scenario.js'
+import type { AdviceScenario, Limit, Step } from './scenario.ts'
 
 type Remedy = (step: Step, scenario: AdviceScenario) => Partial<Step>
 

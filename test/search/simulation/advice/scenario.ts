@@ -1,7 +1,7 @@
 /** Draws a pipeline under steady load, and the services that its steps call. */
-import type { Random } from '../../../support/random.js'
-import { Scenarios } from '../shrinking.js'
-import type { ServicePlan } from './service.js'
+import type { Random } from '../../../support/random.ts'
+import { Scenarios } from '../shrinking.ts'
+import type { ServicePlan } from './service.ts'
 
 export interface Limit<Kind> {
   readonly kind: Kind

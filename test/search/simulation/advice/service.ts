@@ -1,7 +1,7 @@
 /** The service that a step calls. The pipeline knows nothing of its capacity, its quota or its faults. */
 import { type Delivery, RetryAfter } from 'millrace'
-import type { Random } from '../../../support/random.js'
-import { world } from '../world.js'
+import type { Random } from '../../../support/random.ts'
+import { world } from '../world.ts'
 
 export interface ServicePlan {
   /** The mean time of a call. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judge, verdictOf } from './judge.js'
+import { judge, verdictOf } from './judge.ts'
 
 it.each([
   ['better', 'a backlog after minutes of 503s', 2014],

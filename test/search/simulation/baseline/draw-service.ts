@@ -1,7 +1,7 @@
 /** Draws an ordinary service. The weights are guesses of how common each kind and each trouble is. */
-import { Random } from '../../../support/random.js'
-import { HOUR, MINUTE, SECOND } from '../units.js'
-import { QUOTA_MS, type Run, type Service, type Trouble } from './service.js'
+import { Random } from '../../../support/random.ts'
+import { HOUR, MINUTE, SECOND } from '../units.ts'
+import { QUOTA_MS, type Run, type Service, type Trouble } from './service.ts'
 
 const KINDS = {
   /** One step calls one API. */

@@ -6,11 +6,11 @@
  *   play.ts     sends the messages to the workers of worker.ts, which call targets.ts
  *   ledger.ts   records what happens
  */
-import { TODAY } from '../../../support/releases/versions.js'
-import { runOnRelease } from '../releases/on-release.js'
-import { tableOf } from '../scale/judge.js'
-import type { Figures } from './ledger.js'
-import type { Service } from './service.js'
+import { TODAY } from '../../../support/releases/versions.ts'
+import { runOnRelease } from '../releases/on-release.ts'
+import { tableOf } from '../scale/judge.ts'
+import type { Figures } from './ledger.ts'
+import type { Service } from './service.ts'
 
 export interface Draw {
   readonly service: Service

@@ -1,11 +1,11 @@
 /** Records what happens to each message of a play, and sums it up. */
 
-import { Random } from '../../../support/random.js'
-import { quantile } from '../../workload/quantile.js'
-import type { Row } from '../../workload/readme-programs.js'
-import { SECOND } from '../units.js'
-import { world } from '../world.js'
-import { type Run, type Service, upAt } from './service.js'
+import { Random } from '../../../support/random.ts'
+import { quantile } from '../../workload/quantile.ts'
+import type { Row } from '../../workload/readme-programs.ts'
+import { SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import { type Run, type Service, upAt } from './service.ts'
 
 export interface Message {
   /** The index in the ledger, and the payload. */

@@ -1,14 +1,14 @@
 /** Plays one service in one style, in virtual time. */
 import { Queue } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import { Fleet } from '../fleet/fleet.js'
-import { MINUTE, SECOND } from '../units.js'
-import { world } from '../world.js'
-import { type Figures, Ledger } from './ledger.js'
-import type { Run, Service } from './service.js'
-import { Targets } from './targets.js'
-import { type Style, work } from './worker.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import { Fleet } from '../fleet/fleet.ts'
+import { MINUTE, SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import { type Figures, Ledger } from './ledger.ts'
+import type { Run, Service } from './service.ts'
+import { Targets } from './targets.ts'
+import { type Style, work } from './worker.ts'
 
 export async function playService(service: Service, style: Style): Promise<Figures> {
   const { seed, latencyMs, hasKeys, workers, perSecond, burstMs, rows, run, trouble, deployMs, ms } = service

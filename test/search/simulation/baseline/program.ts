@@ -1,9 +1,9 @@
 /** The program that `judge.ts` bundles and starts. It plays the service of each seed in both styles. */
-import '../world.js'
-import { exitIfFrozen } from '../fleet/freeze-guard.js'
-import { drawService } from './draw-service.js'
-import type { Draw } from './judge.js'
-import { playService } from './play.js'
+import '../world.ts'
+import { exitIfFrozen } from '../fleet/freeze-guard.ts'
+import { drawService } from './draw-service.ts'
+import type { Draw } from './judge.ts'
+import { playService } from './play.ts'
 
 Error.stackTraceLimit = 0
 exitIfFrozen()

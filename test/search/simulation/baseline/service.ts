@@ -1,5 +1,5 @@
 /** An ordinary service as plain data: its program, its traffic, and one trouble. Times count from the start of the play. */
-import type { Symptom } from '../fleet/failures.js'
+import type { Symptom } from '../fleet/failures.ts'
 
 /** Each program calls an API. Only a pipeline and an import also have a database. */
 export type Target = 'api' | 'database'

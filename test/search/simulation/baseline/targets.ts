@@ -1,12 +1,12 @@
 /** The API and the database of a service, one of which has the trouble. */
 import { RetryAfter } from 'millrace'
-import type { Row } from '../../workload/readme-programs.js'
-import { CONNECT_MS, errorOf, wait } from '../fleet/failures.js'
-import { note } from '../record.js'
-import { SECOND } from '../units.js'
-import { world } from '../world.js'
-import type { Ledger, Message } from './ledger.js'
-import { QUOTA_MS, type Target, type Trouble, upAt } from './service.js'
+import type { Row } from '../../workload/readme-programs.ts'
+import { CONNECT_MS, errorOf, wait } from '../fleet/failures.ts'
+import { note } from '../record.ts'
+import { SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import type { Ledger, Message } from './ledger.ts'
+import { QUOTA_MS, type Target, type Trouble, upAt } from './service.ts'
 
 const SAVE_MS = 20
 

@@ -1,11 +1,11 @@
 /** The program of one worker, in both styles. */
 import { batch, batchSignal, flatMapPayload, mapPayload, mergeMap, pipe, type Queue, run, runWorker } from 'millrace'
-import { sleep } from '../../workload/actor.js'
-import type { Row } from '../../workload/readme-programs.js'
-import { HOUR, MINUTE } from '../units.js'
-import { world } from '../world.js'
-import type { Target } from './service.js'
-import type { Targets } from './targets.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Row } from '../../workload/readme-programs.ts'
+import { HOUR, MINUTE } from '../units.ts'
+import { world } from '../world.ts'
+import type { Target } from './service.ts'
+import type { Targets } from './targets.ts'
 
 const CRON_MS = 5 * MINUTE
 

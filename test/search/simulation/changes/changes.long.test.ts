@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { scaled } from '../../../support/scale.js'
-import { search } from '../simulator.js'
+import { scaled } from '../../../support/scale.ts'
+import { search } from '../simulator.ts'
 
 it('the first 100 pipelines that change their rows in place save each row right, and undo no write of other code', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(100), family: 'changes' })

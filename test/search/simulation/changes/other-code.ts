@@ -1,7 +1,7 @@
 /** Code outside the pipeline that keeps objects of the rows, and writes to those objects. */
-import { sleep } from '../../workload/actor.js'
-import { world } from '../world.js'
-import type { Row } from './rows.js'
+import { sleep } from '../../workload/actor.ts'
+import { world } from '../world.ts'
+import type { Row } from './rows.ts'
 
 export const TARGETS = {
   'the row': (row: Row): object => row,

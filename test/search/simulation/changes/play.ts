@@ -12,15 +12,15 @@ import {
   runWorker,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import { sleep } from '../../workload/actor.js'
-import type { Violation } from '../../workload/checker/check.js'
-import { witnessed } from '../../workload/history.js'
-import { simulatedStore } from '../network.js'
-import type { Played } from '../play.js'
-import { Process, world } from '../world.js'
-import { OtherCode } from './other-code.js'
-import { describeRow, Entity, fileOf, PLACES, type Row, rowOf } from './rows.js'
-import type { ChangeScenario, ChangingStep } from './scenario.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Violation } from '../../workload/checker/check.ts'
+import { witnessed } from '../../workload/history.ts'
+import { simulatedStore } from '../network.ts'
+import type { Played } from '../play.ts'
+import { Process, world } from '../world.ts'
+import { OtherCode } from './other-code.ts'
+import { describeRow, Entity, fileOf, PLACES, type Row, rowOf } from './rows.ts'
+import type { ChangeScenario, ChangingStep } from './scenario.ts'
 
 type Operator = (source: never) => Observable<unknown>
 

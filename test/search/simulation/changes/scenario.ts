@@ -1,7 +1,7 @@
 /** Draws a pipeline whose steps change their rows in place, and the troubles that make Millrace repeat their calls. */
 import * as fc from 'fast-check'
-import { TARGETS } from './other-code.js'
-import { PLACES } from './rows.js'
+import { TARGETS } from './other-code.ts'
+import { PLACES } from './rows.ts'
 
 const oneOf = fc.constantFrom
 

@@ -3,9 +3,9 @@
  * use it. A search brings its queues, its program, and a director who sends the messages.
  */
 import type { Backend } from 'millrace'
-import type { Random } from '../../../support/random.js'
-import { Link, type Network, RELIABLE, simulatedStore } from '../network.js'
-import { Process, world } from '../world.js'
+import type { Random } from '../../../support/random.ts'
+import { Link, type Network, RELIABLE, simulatedStore } from '../network.ts'
+import { Process, world } from '../world.ts'
 
 /** The program of a worker. A stop aborts its signal. Its process then exits when it has ended, so no timer can finish the stop later. */
 export type Main<Opened> = (opened: Opened, signal: AbortSignal, place: number) => Promise<unknown>

@@ -1,5 +1,5 @@
 /** Promises that wake each other for ever would freeze a real worker. No timer can notice that, but such a loop keeps reading the clock. */
-import { world } from '../world.js'
+import { world } from '../world.ts'
 
 const MAX_READS_IN_ONE_EVENT = 200_000
 

@@ -1,15 +1,15 @@
 /** Runs the hosts of one scenario until each good job has ended, while an operator reads the findings. */
 import { circuitBreaker, type Delivery, type Finding, mergeMap, pipe, Queue, runWorker } from 'millrace'
-import { upTo } from '../../../support/pipelines.js'
-import { Random } from '../../../support/random.js'
-import { LANES, WAYS } from '../../../support/service-outages/ways.js'
-import { sleep } from '../../workload/actor.js'
-import { Fleet, type Main } from '../fleet/fleet.js'
-import type { Link } from '../network.js'
-import { note } from '../record.js'
-import { DAY, MINUTE, SECOND } from '../units.js'
-import { world } from '../world.js'
-import type { HostScenario } from './scenario.js'
+import { upTo } from '../../../support/pipelines.ts'
+import { Random } from '../../../support/random.ts'
+import { LANES, WAYS } from '../../../support/service-outages/ways.ts'
+import { sleep } from '../../workload/actor.ts'
+import { Fleet, type Main } from '../fleet/fleet.ts'
+import type { Link } from '../network.ts'
+import { note } from '../record.ts'
+import { DAY, MINUTE, SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import type { HostScenario } from './scenario.ts'
 
 /** In a long bad deploy each job runs twenty times, so that play has fewer jobs. */
 const [MAX_JOBS, MAX_JOBS_IN_DEPLOY] = [2_000, 200]

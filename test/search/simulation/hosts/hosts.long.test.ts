@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { scaled } from '../../../support/scale.js'
-import { WAY_NAMES } from '../../../support/service-outages/ways.js'
-import { search } from '../simulator.js'
+import { scaled } from '../../../support/scale.ts'
+import { WAY_NAMES } from '../../../support/service-outages/ways.ts'
+import { search } from '../simulator.ts'
 
 /** These seeds have each way, each trouble, and one bad deploy of 36 hours. */
 const SEEDS = { from: 42, seeds: scaled(12), family: 'hosts' } as const

@@ -8,11 +8,11 @@
  * `../opposites` plays the messages that must not be retried for long.
  */
 
-import { brokenRules } from '../broken-rules.js'
-import type { Played } from '../play.js'
-import { record } from './direct.js'
-import { HOST_RULES, textOf } from './rules.js'
-import type { HostScenario } from './scenario.js'
+import { brokenRules } from '../broken-rules.ts'
+import type { Played } from '../play.ts'
+import { record } from './direct.ts'
+import { HOST_RULES, textOf } from './rules.ts'
+import type { HostScenario } from './scenario.ts'
 
 export async function playHosts(scenario: HostScenario): Promise<Played> {
   const { way, trouble } = scenario

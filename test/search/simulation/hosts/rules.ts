@@ -1,8 +1,8 @@
 /** What the manual promises for a broken host, a bad deploy and failing tenants. */
-import { workerName } from '../fleet/fleet.js'
-import { SECOND } from '../units.js'
-import type { Journal, Look } from './direct.js'
-import type { HostScenario } from './scenario.js'
+import { workerName } from '../fleet/fleet.ts'
+import { SECOND } from '../units.ts'
+import type { Journal, Look } from './direct.ts'
+import type { HostScenario } from './scenario.ts'
 
 /** So many failures of new jobs on one worker are no chance. */
 const MANY = 20

@@ -1,7 +1,7 @@
 /** Draws a fleet that converts videos, and a trouble whose error is no outage. Times count from the start of the play. */
 import * as fc from 'fast-check'
-import { WAY_NAMES } from '../../../support/service-outages/ways.js'
-import { HOUR, MINUTE, SECOND } from '../units.js'
+import { WAY_NAMES } from '../../../support/service-outages/ways.ts'
+import { HOUR, MINUTE, SECOND } from '../units.ts'
 
 const oneOf = fc.constantFrom
 

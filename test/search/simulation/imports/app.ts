@@ -1,10 +1,10 @@
 /** The services that the code of one worker calls, with the troubles of its shift. */
 import { RetryAfter } from 'millrace'
-import { sleep } from '../../workload/actor.js'
-import { world } from '../world.js'
-import { isBad, type Line } from './file.js'
-import type { Journal, Note, Setting } from './journal.js'
-import type { ImportScenario } from './scenario.js'
+import { sleep } from '../../workload/actor.ts'
+import { world } from '../world.ts'
+import { isBad, type Line } from './file.ts'
+import type { Journal, Note, Setting } from './journal.ts'
+import type { ImportScenario } from './scenario.ts'
 
 /** Calls this slow let a file outlast a renewal of its lease, so a kill finds a stored cursor. */
 const MAX_CALL_MS = 400

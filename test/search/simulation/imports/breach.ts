@@ -1,7 +1,7 @@
 /** What a rule is, and what it reports. */
-import type { Line } from './file.js'
-import type { Journal } from './journal.js'
-import type { ImportScenario, Split } from './scenario.js'
+import type { Line } from './file.ts'
+import type { Journal } from './journal.ts'
+import type { ImportScenario, Split } from './scenario.ts'
 
 export type Rule = (journal: Journal, scenario: ImportScenario) => Iterable<Breach>
 

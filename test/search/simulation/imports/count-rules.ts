@@ -1,11 +1,11 @@
 /** An import knows its result: the step after a `mapParts` gets exact counts, and another process can read them. */
 
-import type { Rule } from './breach.js'
-import type { Line } from './file.js'
-import type { Counts, Entry, Journal } from './journal.js'
-import { isUndisturbed } from './mistakes.js'
-import { itemsFor } from './reader.js'
-import type { Split } from './scenario.js'
+import type { Rule } from './breach.ts'
+import type { Line } from './file.ts'
+import type { Counts, Entry, Journal } from './journal.ts'
+import { isUndisturbed } from './mistakes.ts'
+import { itemsFor } from './reader.ts'
+import type { Split } from './scenario.ts'
 
 export const COUNT_RULES: Record<string, Rule> = {
   *'the step after a mapParts gets exact counts'(journal) {

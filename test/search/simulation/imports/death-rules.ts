@@ -1,10 +1,10 @@
 /** When a file may become a dead letter, and when it must. */
-import type { Rule } from './breach.js'
-import { isBad, type Line } from './file.js'
-import type { Entry, Journal } from './journal.js'
-import { isUndisturbed, looksEqual } from './mistakes.js'
-import { itemsFor } from './reader.js'
-import type { ImportScenario, Split } from './scenario.js'
+import type { Rule } from './breach.ts'
+import { isBad, type Line } from './file.ts'
+import type { Entry, Journal } from './journal.ts'
+import { isUndisturbed, looksEqual } from './mistakes.ts'
+import { itemsFor } from './reader.ts'
+import type { ImportScenario, Split } from './scenario.ts'
 
 export const DEATH_RULES: Record<string, Rule> = {
   *'a file whose reader makes progress does not die'(journal, scenario) {

@@ -1,8 +1,8 @@
 /** Draws an import. Each mistake is rare enough that many imports have only one, so that one mistake does not excuse another. */
-import type { Random } from '../../../support/random.js'
-import { Scenarios } from '../shrinking.js'
-import { EDITS, type Edit, type Shape } from './file.js'
-import type { ImportScenario, Reader, Shift, Split, Step } from './scenario.js'
+import type { Random } from '../../../support/random.ts'
+import { Scenarios } from '../shrinking.ts'
+import { EDITS, type Edit, type Shape } from './file.ts'
+import type { ImportScenario, Reader, Shift, Split, Step } from './scenario.ts'
 
 const JOBS = ['save', 'check', 'index']
 const SHAPES: Shape[] = ['plain', 'plain', 'plain', 'date', 'NaN', 'buffer', 'instance']

@@ -1,5 +1,5 @@
 /** The content of the file, the ways to edit it, and the objects that a parser makes of it. */
-import { Random } from '../../../support/random.js'
+import { Random } from '../../../support/random.ts'
 
 /** A line with a negative price is bad. */
 export interface Line {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { scaled } from '../../../support/scale.js'
-import { search } from '../simulator.js'
+import { scaled } from '../../../support/scale.ts'
+import { search } from '../simulator.ts'
 
 it('the first 200 imports with ordinary mistakes break no rule', async () => {
   const { broken, counts } = await search({ from: 1, seeds: scaled(200), family: 'imports' })

@@ -1,7 +1,7 @@
 /** All that the user's code and the people around it have seen. The rules read nothing else. */
-import { world } from '../world.js'
-import type { Line } from './file.js'
-import type { Shift, Split } from './scenario.js'
+import { world } from '../world.ts'
+import type { Line } from './file.ts'
+import type { Shift, Split } from './scenario.ts'
 
 /** The code and the file of one worker. Both change only between two workers. */
 export interface Setting {

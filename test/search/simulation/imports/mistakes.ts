@@ -1,10 +1,10 @@
 /** The mistakes of a user that excuse a wrong result. No other mistake does. */
-import type { Harm } from './breach.js'
-import type { Entry, Journal, Setting } from './journal.js'
-import { isFlat } from './pipeline.js'
-import { itemsFor } from './reader.js'
-import type { ImportScenario, Split } from './scenario.js'
-import { seeksPastEdit } from './seeks.js'
+import type { Harm } from './breach.ts'
+import type { Entry, Journal, Setting } from './journal.ts'
+import { isFlat } from './pipeline.ts'
+import { itemsFor } from './reader.ts'
+import type { ImportScenario, Split } from './scenario.ts'
+import { seeksPastEdit } from './seeks.ts'
 
 type Mistake = (harm: Harm, journal: Journal, scenario: ImportScenario) => boolean
 

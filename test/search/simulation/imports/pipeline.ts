@@ -1,9 +1,9 @@
 /** Builds the operators of one worker. Each split has the same functions, as when a program passes `rowsOf` to two splits. */
 import { batch, type Delivery, flatMapPayload, mapParts, mapPayload, mergeMap, pipe, type Queue } from 'millrace'
-import { type App, BadRow } from './app.js'
-import { type Item, rowsIn } from './file.js'
-import { read } from './reader.js'
-import type { Split, Step } from './scenario.js'
+import { type App, BadRow } from './app.ts'
+import { type Item, rowsIn } from './file.ts'
+import { read } from './reader.ts'
+import type { Split, Step } from './scenario.ts'
 
 /** Each step multiplies the prices by this. So a price shows how often a step has worked on one object. */
 const FACTOR = 10

@@ -15,17 +15,17 @@
  * planted-faults.ts lists the faults that test these rules.
  */
 import { Queue } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import { witnessed } from '../../workload/history.js'
-import { Link, RELIABLE, simulatedStore } from '../network.js'
-import type { Played } from '../play.js'
-import { Process, world } from '../world.js'
-import { edited, fileOf, type Item, rowsIn } from './file.js'
-import { Journal, type Setting } from './journal.js'
-import { judge } from './rules.js'
-import type { ImportScenario, Shift } from './scenario.js'
-import { Worker } from './worker.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import { witnessed } from '../../workload/history.ts'
+import { Link, RELIABLE, simulatedStore } from '../network.ts'
+import type { Played } from '../play.ts'
+import { Process, world } from '../world.ts'
+import { edited, fileOf, type Item, rowsIn } from './file.ts'
+import { Journal, type Setting } from './journal.ts'
+import { judge } from './rules.ts'
+import type { ImportScenario, Shift } from './scenario.ts'
+import { Worker } from './worker.ts'
 
 const FILE = 'articles.csv'
 const LOOK_EVERY_MS = 1_000

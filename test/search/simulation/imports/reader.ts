@@ -1,9 +1,9 @@
 /** The function of a split: it reads the file as its `Reader` says, with that reader's mistakes. */
 import { checkpoint } from 'millrace'
-import { sleep } from '../../workload/actor.js'
-import type { App } from './app.js'
-import { type Item, type Line, type Row, SHAPES } from './file.js'
-import type { Reader, Split } from './scenario.js'
+import { sleep } from '../../workload/actor.ts'
+import type { App } from './app.ts'
+import { type Item, type Line, type Row, SHAPES } from './file.ts'
+import type { Reader, Split } from './scenario.ts'
 
 const FETCH_MS = 2
 

@@ -1,9 +1,9 @@
 /** Millrace may repeat a row or warn when it is in doubt. These rules bound the repeats, and keep it from doubting a right program. */
 
-import type { Rule } from './breach.js'
-import { isBad } from './file.js'
-import type { Entry } from './journal.js'
-import { changesInPlace, isUndisturbed, WARNED } from './mistakes.js'
+import type { Rule } from './breach.ts'
+import { isBad } from './file.ts'
+import type { Entry } from './journal.ts'
+import { changesInPlace, isUndisturbed, WARNED } from './mistakes.ts'
 
 export const REPEAT_RULES: Record<string, Rule> = {
   *'no endless repeats'(journal) {

@@ -1,14 +1,14 @@
 /** What must hold for an import, whatever its user does wrong: in doubt, repeat a row or fail loudly, and never skip one. */
-import type { Violation } from '../../workload/checker/check.js'
-import type { Played } from '../play.js'
-import type { Breach, Harm, Rule } from './breach.js'
-import { COUNT_RULES } from './count-rules.js'
-import { DEATH_RULES } from './death-rules.js'
-import { isSame, type Line } from './file.js'
-import type { Journal } from './journal.js'
-import { changesInPlace, ENDLESS, UNSEEN, WARNED } from './mistakes.js'
-import { REPEAT_RULES } from './repeat-rules.js'
-import type { ImportScenario, Split } from './scenario.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import type { Played } from '../play.ts'
+import type { Breach, Harm, Rule } from './breach.ts'
+import { COUNT_RULES } from './count-rules.ts'
+import { DEATH_RULES } from './death-rules.ts'
+import { isSame, type Line } from './file.ts'
+import type { Journal } from './journal.ts'
+import { changesInPlace, ENDLESS, UNSEEN, WARNED } from './mistakes.ts'
+import { REPEAT_RULES } from './repeat-rules.ts'
+import type { ImportScenario, Split } from './scenario.ts'
 
 const RULES: Record<string, Rule> = {
   *'each row of an acked file was saved or set aside'(journal) {

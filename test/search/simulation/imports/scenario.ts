@@ -1,5 +1,5 @@
 /** One file, the splits that import it, and what people do between the workers. */
-import type { Edit, Shape } from './file.js'
+import type { Edit, Shape } from './file.ts'
 
 export interface Reader {
   /** Each item is an array of so many rows. Default: each item is a row. */

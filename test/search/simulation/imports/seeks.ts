@@ -1,9 +1,9 @@
 /** Finds the seeks to a checkpoint that have passed over an edit of the file, and so explain a harm. */
-import type { Harm } from './breach.js'
-import { isSame, type Line } from './file.js'
-import type { Entry, Journal } from './journal.js'
-import { itemsFor, linesFor } from './reader.js'
-import type { Split } from './scenario.js'
+import type { Harm } from './breach.ts'
+import { isSame, type Line } from './file.ts'
+import type { Entry, Journal } from './journal.ts'
+import { itemsFor, linesFor } from './reader.ts'
+import type { Split } from './scenario.ts'
 
 interface Seek {
   /** The same item follows the checkpoint before and after the edit. */

@@ -1,12 +1,12 @@
 /** One process that imports the file until its stop or its kill. */
 import { type Failure, type MillraceWarning, pipe, Queue, run } from 'millrace'
-import type { Link } from '../network.js'
-import { world } from '../world.js'
-import { App } from './app.js'
-import type { Item } from './file.js'
-import type { Journal, Setting } from './journal.js'
-import { operatorsOf } from './pipeline.js'
-import type { ImportScenario } from './scenario.js'
+import type { Link } from '../network.ts'
+import { world } from '../world.ts'
+import { App } from './app.ts'
+import type { Item } from './file.ts'
+import type { Journal, Setting } from './journal.ts'
+import { operatorsOf } from './pipeline.ts'
+import type { ImportScenario } from './scenario.ts'
 
 export class Worker {
   readonly app: App

@@ -1,8 +1,8 @@
 /** Draws a pipeline with capacity to spare, a few quiet tenants, and one in trouble. Slow calls and few messages keep a play cheap. */
 
-import type { Random } from '../../../support/random.js'
-import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
-import { Fate } from '../../workload/pipelines/model.js'
+import type { Random } from '../../../support/random.ts'
+import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.ts'
+import { Fate } from '../../workload/pipelines/model.ts'
 import {
   allStepsOf,
   canResume,
@@ -15,10 +15,10 @@ import {
   type Step,
   type Steps,
   type Work,
-} from '../../workload/pipelines/pipeline.js'
-import { withTarget } from '../pipelines/variations.js'
-import { Scenarios, type Shape } from '../shrinking.js'
-import type { IsolationScenario } from './recipe.js'
+} from '../../workload/pipelines/pipeline.ts'
+import { withTarget } from '../pipelines/variations.ts'
+import { Scenarios, type Shape } from '../shrinking.ts'
+import type { IsolationScenario } from './recipe.ts'
 
 type Trouble = IsolationScenario['trouble']
 

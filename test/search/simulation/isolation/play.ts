@@ -6,12 +6,12 @@
  *   recipe.ts         changes that pipeline as the manual advises for many tenants
  *   rules.ts          compares the two records
  */
-import { Facts, violationsOf } from '../pipelines/facts.js'
-import { linesOf, PipelinePlay } from '../pipelines/play.js'
-import { STOP_RULES } from '../pipelines/stop-rules.js'
-import type { Played } from '../play.js'
-import { type IsolationScenario, withRecipe } from './recipe.js'
-import { ISOLATION_RULES, Pair } from './rules.js'
+import { Facts, violationsOf } from '../pipelines/facts.ts'
+import { linesOf, PipelinePlay } from '../pipelines/play.ts'
+import { STOP_RULES } from '../pipelines/stop-rules.ts'
+import type { Played } from '../play.ts'
+import { type IsolationScenario, withRecipe } from './recipe.ts'
+import { ISOLATION_RULES, Pair } from './rules.ts'
 
 export async function playPair(drawn: IsolationScenario): Promise<Played> {
   const scenario = withRecipe(drawn)

@@ -1,6 +1,6 @@
 /** The recipe for many tenants. It is applied at each play, so shrinking cannot take it out of a scenario. */
-import { changeSteps, type Pipeline, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
-import type { PipelineScenario } from '../pipelines/scenario.js'
+import { changeSteps, type Pipeline, type Step, type Steps } from '../../workload/pipelines/pipeline.ts'
+import type { PipelineScenario } from '../pipelines/scenario.ts'
 
 export interface IsolationScenario extends PipelineScenario {
   readonly trouble: '429s' | 'hangs' | 'failures' | 'a backlog' | 'a huge file' | 'a pause'

@@ -1,9 +1,9 @@
 /** What one troubled key may do to the others. */
-import { isTroubled, missing, numberOf, tenantOf } from '../../workload/pipelines/model.js'
-import { batchOf } from '../../workload/pipelines/pipeline.js'
-import { Facts } from '../pipelines/facts.js'
-import type { Entry, Journal } from '../pipelines/journal.js'
-import type { IsolationScenario } from './recipe.js'
+import { isTroubled, missing, numberOf, tenantOf } from '../../workload/pipelines/model.ts'
+import { batchOf } from '../../workload/pipelines/pipeline.ts'
+import { Facts } from '../pipelines/facts.ts'
+import type { Entry, Journal } from '../pipelines/journal.ts'
+import type { IsolationScenario } from './recipe.ts'
 
 export const MAX_DELAY_MS = 2_000
 

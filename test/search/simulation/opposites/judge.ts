@@ -5,8 +5,8 @@
  *   troubles.ts  one row for each place
  *   play.ts      runs the worker of a row, and starts it again when it ends
  */
-import { TODAY } from '../../../support/releases/versions.js'
-import { runOnRelease } from '../releases/on-release.js'
+import { TODAY } from '../../../support/releases/versions.ts'
+import { runOnRelease } from '../releases/on-release.ts'
 
 export interface Verdict {
   readonly trouble: string

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isBroken, judgeOpposites } from './judge.js'
+import { isBroken, judgeOpposites } from './judge.ts'
 
 it('whatever waits for a bad message waits only for five attempts, or until the next slot, under each way to run a flow', async () => {
   const verdicts = await judgeOpposites()

@@ -1,11 +1,11 @@
 /** Sends one bad message among good ones. As a supervisor would, it starts the worker again a second after each end. */
 import { type Backend, type Delivery, Queue, type QueueOptions } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { WAYS, type WayName } from '../../../support/service-outages/ways.js'
-import { sleep } from '../../workload/actor.js'
-import { Fleet } from '../fleet/fleet.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
-import { world } from '../world.js'
+import { Random } from '../../../support/random.ts'
+import { WAYS, type WayName } from '../../../support/service-outages/ways.ts'
+import { sleep } from '../../workload/actor.ts'
+import { Fleet } from '../fleet/fleet.ts'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.ts'
+import { world } from '../world.ts'
 
 export const BAD = -1
 

@@ -1,9 +1,9 @@
 /** The program that `judge.ts` bundles and starts. */
-import '../world.js'
-import { WAY_NAMES } from '../../../support/service-outages/ways.js'
-import type { Verdict } from './judge.js'
-import { play } from './play.js'
-import { TROUBLES } from './troubles.js'
+import '../world.ts'
+import { WAY_NAMES } from '../../../support/service-outages/ways.ts'
+import type { Verdict } from './judge.ts'
+import { play } from './play.ts'
+import { TROUBLES } from './troubles.ts'
 
 Error.stackTraceLimit = 0
 const verdicts: Verdict[] = []

@@ -2,11 +2,11 @@
 import { consume, flatMapPayload, mergeMap, pipe, Queue, run, runWorker } from 'millrace'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { lastValueFrom, type Observable, tap } from 'rxjs'
-import { upTo } from '../../../support/pipelines.js'
-import { WAYS } from '../../../support/service-outages/ways.js'
-import { sleep } from '../../workload/actor.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
-import { BAD, type Host, type Producer, type Trouble } from './play.js'
+import { upTo } from '../../../support/pipelines.ts'
+import { WAYS } from '../../../support/service-outages/ways.ts'
+import { sleep } from '../../workload/actor.ts'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.ts'
+import { BAD, type Host, type Producer, type Trouble } from './play.ts'
 
 /** Five attempts wait for at most 15 s in all. */
 const FIVE_ATTEMPTS_MS = 18 * SECOND

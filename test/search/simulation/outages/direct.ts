@@ -1,12 +1,12 @@
 /** Enqueues messages, replaces workers, and records what is in the store when the queues are empty. */
 import { type Backend, type MillraceWarning, Queue, type SinkOptions } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import { Fleet, type Worker } from '../fleet/fleet.js'
-import { SECOND } from '../units.js'
-import { EPOCH, world } from '../world.js'
-import { idOf, Journal } from './journal.js'
-import type { Deploy, FleetScenario, Item } from './scenario.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import { Fleet, type Worker } from '../fleet/fleet.ts'
+import { SECOND } from '../units.ts'
+import { EPOCH, world } from '../world.ts'
+import { idOf, Journal } from './journal.ts'
+import type { Deploy, FleetScenario, Item } from './scenario.ts'
 
 /** A play with more events goes round in circles. */
 const MAX_STEPS = 2_000_000

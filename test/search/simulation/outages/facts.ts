@@ -1,10 +1,10 @@
 /** What has become of each message of a play. */
 
-import { HOUR } from '../units.js'
-import { type Call, type Journal, nameOf } from './journal.js'
-import { itemsOf } from './pipeline.js'
-import { BEGIN_MS, type Message, type OutageScenario } from './scenario.js'
-import { isBad } from './services.js'
+import { HOUR } from '../units.ts'
+import { type Call, type Journal, nameOf } from './journal.ts'
+import { itemsOf } from './pipeline.ts'
+import { BEGIN_MS, type Message, type OutageScenario } from './scenario.ts'
+import { isBad } from './services.ts'
 
 export interface Fate extends Message {
   /** When its last row was saved, or it died. Infinity if neither has happened. */

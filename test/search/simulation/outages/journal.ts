@@ -1,6 +1,6 @@
 /** What a play has shown to its user: the calls, the warnings, the stops, and what is in the store at the end. */
-import { world } from '../world.js'
-import type { Item } from './scenario.js'
+import { world } from '../world.ts'
+import type { Item } from './scenario.ts'
 
 export interface Call {
   readonly kind: 'paid' | 'failed' | 'saved'

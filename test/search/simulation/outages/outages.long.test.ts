@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { search } from '../simulator.js'
-import { OUTAGE_FAULTS } from './planted-faults.js'
+import { search } from '../simulator.ts'
+import { OUTAGE_FAULTS } from './planted-faults.ts'
 
 const SEEDS = { from: 31, seeds: 30, family: 'outages' } as const
 

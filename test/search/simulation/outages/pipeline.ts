@@ -17,10 +17,10 @@ import {
   type SinkOptions,
 } from 'millrace'
 import type { Observable } from 'rxjs'
-import { SECOND } from '../units.js'
-import type { Surroundings } from './direct.js'
-import type { Item, Message, OutageScenario } from './scenario.js'
-import { BadPayload, Services } from './services.js'
+import { SECOND } from '../units.ts'
+import type { Surroundings } from './direct.ts'
+import type { Item, Message, OutageScenario } from './scenario.ts'
+import { BadPayload, Services } from './services.ts'
 
 type Operator = (flow: Observable<never>) => Observable<unknown>
 

@@ -9,14 +9,14 @@
  *   rules.ts     judges these facts, and counts the figures
  */
 
-import { brokenRules } from '../broken-rules.js'
-import type { Played } from '../play.js'
-import { SECOND } from '../units.js'
-import { record } from './direct.js'
-import { Facts, lastCallMsOf } from './facts.js'
-import { work } from './pipeline.js'
-import { countsOf, OUTAGE_RULES } from './rules.js'
-import type { OutageScenario } from './scenario.js'
+import { brokenRules } from '../broken-rules.ts'
+import type { Played } from '../play.ts'
+import { SECOND } from '../units.ts'
+import { record } from './direct.ts'
+import { Facts, lastCallMsOf } from './facts.ts'
+import { work } from './pipeline.ts'
+import { countsOf, OUTAGE_RULES } from './rules.ts'
+import type { OutageScenario } from './scenario.ts'
 
 const DRAIN_MS = 2 * SECOND
 

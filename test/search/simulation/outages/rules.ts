@@ -1,10 +1,10 @@
 /** What `outlastOutages` promises. */
 
-import { HOUR, MINUTE, SECOND } from '../units.js'
-import { type Facts, type Fate, maxMsOf } from './facts.js'
-import { idOf, nameOf } from './journal.js'
-import { takesOtherBranch } from './pipeline.js'
-import { isBad } from './services.js'
+import { HOUR, MINUTE, SECOND } from '../units.ts'
+import { type Facts, type Fate, maxMsOf } from './facts.ts'
+import { idOf, nameOf } from './journal.ts'
+import { takesOtherBranch } from './pipeline.ts'
+import { isBad } from './services.ts'
 
 /** Bad messages may take some of the probes. */
 const MAX_CATCH_UP_MS = 5 * MINUTE

@@ -1,8 +1,8 @@
 /** Draws a pipeline under `outlastOutages`, its workers, its messages and its troubles. Few messages keep a play of many hours cheap. */
 
-import type { Random } from '../../../support/random.js'
-import { Scenarios } from '../shrinking.js'
-import { HOUR, MINUTE, SECOND } from '../units.js'
+import type { Random } from '../../../support/random.ts'
+import { Scenarios } from '../shrinking.ts'
+import { HOUR, MINUTE, SECOND } from '../units.ts'
 
 /** Each outage begins then, so that some messages have succeeded before it. */
 export const BEGIN_MS = 30 * SECOND

@@ -1,11 +1,11 @@
 /** The services that a pipeline calls. One is paid and always up, and the other has the troubles. */
 
-import { sleep } from '../../workload/actor.js'
-import { wait } from '../fleet/failures.js'
-import { MINUTE, SECOND } from '../units.js'
-import { world } from '../world.js'
-import type { Journal } from './journal.js'
-import { BEGIN_MS, type Item, type OutageScenario } from './scenario.js'
+import { sleep } from '../../workload/actor.ts'
+import { wait } from '../fleet/failures.ts'
+import { MINUTE, SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import type { Journal } from './journal.ts'
+import { BEGIN_MS, type Item, type OutageScenario } from './scenario.ts'
 
 const CALL_MS = 20
 /** In a message with poison, only this row is bad. */

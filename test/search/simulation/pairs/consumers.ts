@@ -1,7 +1,7 @@
 /** The three ways to consume a queue. Each works until its signal aborts. */
 import { type Delivery, handle, outlastOutages, pipe, type Queue } from 'millrace'
 import * as rx from 'rxjs'
-import { DAY } from '../units.js'
+import { DAY } from '../units.ts'
 
 const LANES = 4
 

@@ -10,9 +10,9 @@
  *   roomy.ts      a value for each limit that the load never comes near. play-roomy.ts compares the pace
  *   producers/    the options of an enqueue, a publish and a request, with their own play and rules
  */
-import { TODAY } from '../../../support/releases/versions.js'
-import type { Violation } from '../../workload/checker/check.js'
-import { runOnRelease } from '../releases/on-release.js'
+import { TODAY } from '../../../support/releases/versions.ts'
+import type { Violation } from '../../workload/checker/check.ts'
+import { runOnRelease } from '../releases/on-release.ts'
 
 export interface Order {
   readonly seeds: readonly number[]

@@ -1,7 +1,7 @@
 /** The measures and assertions from which the rows of `settings.ts` are made. */
 import assert from 'node:assert/strict'
-import { SECOND } from '../units.js'
-import { byKey, callsOf, endOf, type Facts, type Grant, isStored, lengthOf, type Message } from './facts.js'
+import { SECOND } from '../units.ts'
+import { byKey, callsOf, endOf, type Facts, type Grant, isStored, lengthOf, type Message } from './facts.ts'
 
 export function assertAtMost(limit: number, counts: readonly number[], what: string): void {
   assert.ok(Math.max(...counts) <= limit, `${Math.max(...counts)} ${what}, but the limit is ${limit}`)

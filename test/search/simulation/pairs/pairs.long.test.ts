@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { breachesOf, judgePairs } from './judge.js'
-import { OPTIONS } from './producers/options.js'
-import { ROOMY } from './roomy.js'
-import { SETTINGS } from './settings.js'
+import { breachesOf, judgePairs } from './judge.ts'
+import { OPTIONS } from './producers/options.ts'
+import { ROOMY } from './roomy.ts'
+import { SETTINGS } from './settings.ts'
 
 const countOptions = Object.values(OPTIONS).flatMap(Object.keys).length
 

@@ -1,6 +1,6 @@
 /** The search of pairs finds the faults that it was made for. */
 import { expect, it } from 'vitest'
-import { breachesOf, judgePairs } from './judge.js'
+import { breachesOf, judgePairs } from './judge.ts'
 
 it('in 0.11.0, an outage spends a daily rate, and makes dropOldest refuse messages', async () => {
   const breaches = breachesOf(await judgePairs({ seeds: [1], subjects: ['rate.perMs', 'limits.whenFull'] }, '9bc5c828'))

@@ -1,13 +1,13 @@
 /** A limit that the load never comes near must not change the pace. So this file compares a play with and without that limit. */
 
-import { Random } from '../../../support/random.js'
-import type { Violation } from '../../workload/checker/check.js'
-import { SECOND } from '../units.js'
-import type { Consumer } from './consumers.js'
-import { endOf, RUN_LENGTH, type Trouble } from './facts.js'
-import { Play } from './play.js'
-import { ROOMY } from './roomy.js'
-import type { Row, Setting } from './settings.js'
+import { Random } from '../../../support/random.ts'
+import type { Violation } from '../../workload/checker/check.ts'
+import { SECOND } from '../units.ts'
+import type { Consumer } from './consumers.ts'
+import { endOf, RUN_LENGTH, type Trouble } from './facts.ts'
+import { Play } from './play.ts'
+import { ROOMY } from './roomy.ts'
+import type { Row, Setting } from './settings.ts'
 
 const HEALTHY_MESSAGES = 20
 const TOLERANCE_MS = SECOND

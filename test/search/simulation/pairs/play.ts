@@ -4,17 +4,17 @@
  */
 import { type Backend, type Delivery, Queue, type QueueStats } from 'millrace'
 import type { QueueDriver } from 'millrace/driver'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import type { Violation } from '../../workload/checker/check.js'
-import { Fleet } from '../fleet/fleet.js'
-import type { Link } from '../network.js'
-import { SECOND } from '../units.js'
-import { world } from '../world.js'
-import { CONSUMERS, type Consumer } from './consumers.js'
-import { type Call, type Facts, type Grant, type Message, RUN_LENGTH, type Trouble } from './facts.js'
-import { PROMPT_MS, RECOVERY_MS, RULES } from './rules.js'
-import type { Row } from './settings.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import type { Violation } from '../../workload/checker/check.ts'
+import { Fleet } from '../fleet/fleet.ts'
+import type { Link } from '../network.ts'
+import { SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import { CONSUMERS, type Consumer } from './consumers.ts'
+import { type Call, type Facts, type Grant, type Message, RUN_LENGTH, type Trouble } from './facts.ts'
+import { PROMPT_MS, RECOVERY_MS, RULES } from './rules.ts'
+import type { Row } from './settings.ts'
 
 /** As long as a lease, so an outage of the store ends the open claims. */
 const TROUBLE_MS = 30 * SECOND

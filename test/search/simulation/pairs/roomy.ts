@@ -1,7 +1,7 @@
 /** For each limit of a queue: a value that the load of a play never comes near. */
-import type { Random } from '../../../support/random.js'
-import { DAY, MINUTE, SECOND } from '../units.js'
-import type { Row, Setting } from './settings.js'
+import type { Random } from '../../../support/random.ts'
+import { DAY, MINUTE, SECOND } from '../units.ts'
+import type { Row, Setting } from './settings.ts'
 
 type Draw = (random: Random) => Row['options']
 

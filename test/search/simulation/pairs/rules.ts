@@ -1,9 +1,9 @@
 /** What each pair promises. A rule throws if it is broken. */
 import assert from 'node:assert/strict'
-import { MINUTE, SECOND } from '../units.js'
-import { endOf, type Facts, isDone, isStored, lengthOf } from './facts.js'
-import { assertAtMost, assertNone, idsOfDead } from './meanings.js'
-import type { Row } from './settings.js'
+import { MINUTE, SECOND } from '../units.ts'
+import { endOf, type Facts, isDone, isStored, lengthOf } from './facts.ts'
+import { assertAtMost, assertNone, idsOfDead } from './meanings.ts'
+import type { Row } from './settings.ts'
 
 /** This long after the trouble, its backlog must be gone. */
 export const RECOVERY_MS = MINUTE

@@ -1,8 +1,8 @@
 /** The compiler checks only the files that a test of types imports. */
 import { expectTypeOf, it } from 'vitest'
-import type { OPTIONS } from './producers/options.js'
-import type { ROOMY } from './roomy.js'
-import type { SETTINGS } from './settings.js'
+import type { OPTIONS } from './producers/options.ts'
+import type { ROOMY } from './roomy.ts'
+import type { SETTINGS } from './settings.ts'
 
 it('the pairs have a row for each stored setting, and for each optional field', () => {
   expectTypeOf<'codec' | 'rate.perMs' | 'history.maxBytes'>().toExtend<keyof typeof SETTINGS>()

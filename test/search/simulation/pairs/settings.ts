@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import { bytes, type QueueOptions } from 'millrace'
 import type { SharedSettings } from 'millrace/driver'
-import type { SettingName } from '../../../../src/contract/settings/settings.js'
-import { DAY, MINUTE, SECOND } from '../units.js'
-import { byKey, callsOf, endOf, type Facts, isDone, type Message } from './facts.js'
-import * as check from './meanings.js'
+import type { SettingName } from '../../../../src/contract/settings/settings.ts'
+import { DAY, MINUTE, SECOND } from '../units.ts'
+import { byKey, callsOf, endOf, type Facts, isDone, type Message } from './facts.ts'
+import * as check from './meanings.ts'
 
 type PathsOf<Name extends string, Value> = Value extends object ? `${Name}.${keyof Value & string}` : Name
 

@@ -9,8 +9,8 @@ import {
   type Step,
   type Steps,
   stepsIn,
-} from '../../workload/pipelines/pipeline.js'
-import type { PipelineScenario } from './scenario.js'
+} from '../../workload/pipelines/pipeline.ts'
+import type { PipelineScenario } from './scenario.ts'
 
 /** A stream of Node in object mode buffers 16 values on each side, and has one more in its hands. */
 const STREAM_BUFFERS = 2 * (16 + 1)

@@ -2,8 +2,8 @@
  * A chain is a pipeline without branches or faults: a full queue, some stages, and a handler. So its lanes, its times and the limits
  * of its store say how fast it can be. This file computes that limit, and knows nothing of the engine.
  */
-import { batchOf, type Handler, handlersIn, lanesOf, type Steps, stepsIn } from '../../workload/pipelines/pipeline.js'
-import type { PipelineScenario } from './scenario.js'
+import { batchOf, type Handler, handlersIn, lanesOf, type Steps, stepsIn } from '../../workload/pipelines/pipeline.ts'
+import type { PipelineScenario } from './scenario.ts'
 
 export type Chain = Omit<PipelineScenario, 'messages'>
 

@@ -1,7 +1,7 @@
 /** Draws a chain, with enough messages to measure its rate. */
 
-import type { Random } from '../../../support/random.js'
-import { CIRCUIT } from '../../workload/pipelines/draw.js'
+import type { Random } from '../../../support/random.ts'
+import { CIRCUIT } from '../../workload/pipelines/draw.ts'
 import {
   type Batch,
   batchOf,
@@ -9,10 +9,10 @@ import {
   type Rate,
   type Step,
   type Work,
-} from '../../workload/pipelines/pipeline.js'
-import { type Chain, limitOf, transitMsOf, withParts } from './chain.js'
-import type { PipelineScenario } from './scenario.js'
-import { drawStore } from './store.js'
+} from '../../workload/pipelines/pipeline.ts'
+import { type Chain, limitOf, transitMsOf, withParts } from './chain.ts'
+import type { PipelineScenario } from './scenario.ts'
+import { drawStore } from './store.ts'
 
 /** The queue holds so many times the messages that move together. */
 const ROUNDS = 12

@@ -1,13 +1,13 @@
 /** A seed draws a scenario, and fast-check shrinks it. */
 
-import type { Random } from '../../../support/random.js'
-import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.js'
-import { type Input, innerOf, isWellFormed, type Pipeline, type Step } from '../../workload/pipelines/pipeline.js'
-import { Scenarios, type Shape } from '../shrinking.js'
-import { drawChain } from './draw-chain.js'
-import type { Incident, PipelineScenario } from './scenario.js'
-import { drawStore } from './store.js'
-import { underRunWorker, varied } from './variations.js'
+import type { Random } from '../../../support/random.ts'
+import { CIRCUIT, drawPipeline } from '../../workload/pipelines/draw.ts'
+import { type Input, innerOf, isWellFormed, type Pipeline, type Step } from '../../workload/pipelines/pipeline.ts'
+import { Scenarios, type Shape } from '../shrinking.ts'
+import { drawChain } from './draw-chain.ts'
+import type { Incident, PipelineScenario } from './scenario.ts'
+import { drawStore } from './store.ts'
+import { underRunWorker, varied } from './variations.ts'
 
 /** A scenario takes its incidents from one of these lists. After a fault, the rules must excuse more. */
 const INCIDENTS: readonly (readonly Incident['kind'][])[] = [

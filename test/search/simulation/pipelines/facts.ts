@@ -1,11 +1,11 @@
 /** The journal of a play, sorted by claims and by workers. */
 
-import type { Violation } from '../../workload/checker/check.js'
-import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
-import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.js'
-import { brokenRules } from '../broken-rules.js'
-import type { Entry, Journal } from './journal.js'
-import type { Incident, PipelineScenario } from './scenario.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.ts'
+import { allStepsOf, type Step } from '../../workload/pipelines/pipeline.ts'
+import { brokenRules } from '../broken-rules.ts'
+import type { Entry, Journal } from './journal.ts'
+import type { Incident, PipelineScenario } from './scenario.ts'
 
 /** Yields a sentence for each place at which the rule is broken. */
 export type Rule = (facts: Facts) => Iterable<string>

@@ -1,10 +1,10 @@
 /** What must hold for the messages of each pipeline. */
 
-import { idOf, isOfRow, missing, tenantOf } from '../../workload/pipelines/model.js'
-import { allStepsOf, batchOf, innerOf, type Step, type Steps } from '../../workload/pipelines/pipeline.js'
-import { capacityOf, maxCallsOf, maxClaimsOf } from './capacity.js'
-import { type Claim, type Life, type Rule, warnsOfOrder, warnsOfPause, warnsOfRepeats } from './facts.js'
-import type { PipelineScenario } from './scenario.js'
+import { idOf, isOfRow, missing, tenantOf } from '../../workload/pipelines/model.ts'
+import { allStepsOf, batchOf, innerOf, type Step, type Steps } from '../../workload/pipelines/pipeline.ts'
+import { capacityOf, maxCallsOf, maxClaimsOf } from './capacity.ts'
+import { type Claim, type Life, type Rule, warnsOfOrder, warnsOfPause, warnsOfRepeats } from './facts.ts'
+import type { PipelineScenario } from './scenario.ts'
 
 /** How far the share of a queue may be from its weight. The few hundred messages of a backlog leave some of it to chance. */
 const SHARE_TOLERANCE = 0.06

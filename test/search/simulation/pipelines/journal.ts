@@ -1,9 +1,9 @@
 /** All that the functions of a pipeline and the store have seen. The rules read nothing else. */
 import { type Backend, drawReport } from 'millrace'
 import type { ClaimReply, ClaimRequest, NewMessage, SettleCommand, SettleResult } from 'millrace/driver'
-import { witnessed } from '../../workload/history.js'
-import type { AppNote } from '../../workload/pipelines/app.js'
-import { world } from '../world.js'
+import { witnessed } from '../../workload/history.ts'
+import type { AppNote } from '../../workload/pipelines/app.ts'
+import { world } from '../world.ts'
 
 export type Note =
   | AppNote

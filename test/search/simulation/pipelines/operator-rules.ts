@@ -1,7 +1,7 @@
 /** The promises of `mapParts`, `rateLimit`, `oneAtATime`, `bulkhead` and the priorities of `merge`. */
 
-import type { Seen } from '../../workload/pipelines/app.js'
-import { costOf, idOf, keyOf, missing } from '../../workload/pipelines/model.js'
+import type { Seen } from '../../workload/pipelines/app.ts'
+import { costOf, idOf, keyOf, missing } from '../../workload/pipelines/model.ts'
 import {
   batchOf,
   innerOf,
@@ -12,12 +12,12 @@ import {
   type Step,
   type Steps,
   stepsIn,
-} from '../../workload/pipelines/pipeline.js'
-import { capacityOf } from './capacity.js'
-import type { Claim, Life, Rule } from './facts.js'
-import { warnsOfOrder } from './facts.js'
-import { mostAtOnce } from './flow-rules.js'
-import type { Entry } from './journal.js'
+} from '../../workload/pipelines/pipeline.ts'
+import { capacityOf } from './capacity.ts'
+import type { Claim, Life, Rule } from './facts.ts'
+import { warnsOfOrder } from './facts.ts'
+import { mostAtOnce } from './flow-rules.ts'
+import type { Entry } from './journal.ts'
 
 /** A message is so long on its way to a `merge`, at most: its hint and its claim must travel. */
 const ARRIVAL_MS = 30

@@ -1,9 +1,9 @@
 /** The rules of flow: a pipeline is as fast as its slowest step, and repeats no work without a cause. */
 import type { FlowReport } from 'millrace'
-import { missing } from '../../workload/pipelines/model.js'
-import type { Steps } from '../../workload/pipelines/pipeline.js'
-import { bottleneckOf, limitOf, shapeOf } from './chain.js'
-import { type Claim, type Facts, type Life, type Rule, warningOf, warnsOfRepeats } from './facts.js'
+import { missing } from '../../workload/pipelines/model.ts'
+import type { Steps } from '../../workload/pipelines/pipeline.ts'
+import { bottleneckOf, limitOf, shapeOf } from './chain.ts'
+import { type Claim, type Facts, type Life, type Rule, warningOf, warnsOfRepeats } from './facts.ts'
 
 /** The share of its limit that a plain chain must reach, and the share for each other shape. */
 const MIN_PLAIN_RATIO = 0.85

@@ -1,12 +1,12 @@
 /** The world around a pipeline: it fills the input queues, and reads the queues that the pipeline writes to. */
 import { type Backend, Queue } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import { witnessed } from '../../workload/history.js'
-import { FIRST_TROUBLED, TROUBLED_KEY, tenantOf } from '../../workload/pipelines/model.js'
-import type { Journal } from './journal.js'
-import type { PipelineScenario } from './scenario.js'
-import { settingsOf } from './store.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import { witnessed } from '../../workload/history.ts'
+import { FIRST_TROUBLED, TROUBLED_KEY, tenantOf } from '../../workload/pipelines/model.ts'
+import type { Journal } from './journal.ts'
+import type { PipelineScenario } from './scenario.ts'
+import { settingsOf } from './store.ts'
 
 /** The reader of a target takes this long for each message, so a burst fills the target. */
 const READ_MS = 20

@@ -1,7 +1,7 @@
 /** A pipeline, its messages, its workers, and all that happens to them. */
 import type { SourceOptions } from 'millrace'
-import { allStepsOf, batchOf, type Pipeline } from '../../workload/pipelines/pipeline.js'
-import type { Store } from './store.js'
+import { allStepsOf, batchOf, type Pipeline } from '../../workload/pipelines/pipeline.ts'
+import type { Store } from './store.ts'
 
 /** An incident counts beats, the instants at which a worker claims or a function begins or ends. It meets the worker of its beat. */
 export interface Incident {

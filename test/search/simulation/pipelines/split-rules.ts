@@ -1,7 +1,7 @@
 /** The promises of `resumable`, `setAside` and `toQueue`. That no row is lost is the first rule of `flow-rules.ts`. */
-import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.js'
-import type { Claim, Facts, Life, Rule } from './facts.js'
-import type { Entry } from './journal.js'
+import { Fate, idOf, isOfRow, missing } from '../../workload/pipelines/model.ts'
+import type { Claim, Facts, Life, Rule } from './facts.ts'
+import type { Entry } from './journal.ts'
 
 /** A kill or a broken link may lose the parts that have finished this long before. */
 const UNSAVED_MS = 1_100

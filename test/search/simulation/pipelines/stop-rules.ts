@@ -1,8 +1,8 @@
 /** What must hold for each stop, and for the work behind a handler. */
-import { missing } from '../../workload/pipelines/model.js'
-import { type Handler, handlersIn, isFork, type Pipeline, type Steps } from '../../workload/pipelines/pipeline.js'
-import { type Life, type Rule, warningOf } from './facts.js'
-import { stopBoundMs } from './worker.js'
+import { missing } from '../../workload/pipelines/model.ts'
+import { type Handler, handlersIn, isFork, type Pipeline, type Steps } from '../../workload/pipelines/pipeline.ts'
+import { type Life, type Rule, warningOf } from './facts.ts'
+import { stopBoundMs } from './worker.ts'
 
 /** With these stops the program itself walks away from the flow. It gets no more results, and no promise for the end of the stop. */
 const LEAVING: readonly Pipeline['stop'][] = ['break', 'unsubscribe', 'stream signal', 'writer fails']

@@ -2,10 +2,10 @@
 import type { Delivery, Queue, QueueOptions, QueueSource } from 'millrace'
 import { type BrokerSourceOptions, brokerSource } from 'millrace/broker'
 import type { Claim } from 'millrace/driver'
-import { type OpenQueue, openQueueOf } from '../../../../src/engine/store/open-queue.js'
-import { queueBroker } from '../../../../src/testing/broker/queue-broker.js'
-import type { Random } from '../../../support/random.js'
-import { tenantOf } from '../../workload/pipelines/model.js'
+import { type OpenQueue, openQueueOf } from '../../../../src/engine/store/open-queue.ts'
+import { queueBroker } from '../../../../src/testing/broker/queue-broker.ts'
+import type { Random } from '../../../support/random.ts'
+import { tenantOf } from '../../workload/pipelines/model.ts'
 
 const MAX_DELIVERIES = 5
 

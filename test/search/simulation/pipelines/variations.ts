@@ -1,6 +1,6 @@
 /** Variations of a drawn scenario. Each has a share of the seeds, and they combine. */
 
-import type { Random } from '../../../support/random.js'
+import type { Random } from '../../../support/random.ts'
 import {
   allStepsOf,
   canResume,
@@ -12,8 +12,8 @@ import {
   STOPS,
   type Step,
   type Steps,
-} from '../../workload/pipelines/pipeline.js'
-import type { Incident, PipelineScenario } from './scenario.js'
+} from '../../workload/pipelines/pipeline.ts'
+import type { Incident, PipelineScenario } from './scenario.ts'
 
 type Variation = (scenario: PipelineScenario, random: Random) => PipelineScenario
 

@@ -1,13 +1,13 @@
 /** One process that runs the pipeline until it is told to stop. */
 import { type MillraceWarning, Queue, type QueueSource } from 'millrace'
-import { sleep } from '../../workload/actor.js'
-import { App, isOwnStop } from '../../workload/pipelines/app.js'
-import type { Main } from '../../workload/pipelines/source.js'
-import type { Link } from '../network.js'
-import { world } from '../world.js'
-import type { Journal, Note } from './journal.js'
-import type { PipelineScenario } from './scenario.js'
-import { asBroker, fenceOf, settingsOf } from './store.js'
+import { sleep } from '../../workload/actor.ts'
+import { App, isOwnStop } from '../../workload/pipelines/app.ts'
+import type { Main } from '../../workload/pipelines/source.ts'
+import type { Link } from '../network.ts'
+import { world } from '../world.ts'
+import type { Journal, Note } from './journal.ts'
+import type { PipelineScenario } from './scenario.ts'
+import { asBroker, fenceOf, settingsOf } from './store.ts'
 
 /** No stop takes longer than this, by the page on guarantees. */
 export function stopBoundMs({ source }: PipelineScenario): number {

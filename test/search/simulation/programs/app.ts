@@ -8,9 +8,9 @@ import {
   type Task,
   type Workflow,
 } from 'millrace/workflow'
-import type { Job, Journal } from './journal.js'
-import type { Work } from './program.js'
-import { PLANNED, placeIn, type Result, type Service } from './service.js'
+import type { Job, Journal } from './journal.ts'
+import type { Work } from './program.ts'
+import { PLANNED, placeIn, type Result, type Service } from './service.ts'
 
 export const MIX_UP = 'a mix-up'
 

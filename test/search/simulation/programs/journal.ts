@@ -1,7 +1,7 @@
 /** All that the application and its operator have seen. The rules read nothing else, so they need no knowledge of the store. */
 import type { RunStatus } from 'millrace/workflow'
-import { world } from '../world.js'
-import type { Work } from './program.js'
+import { world } from '../world.ts'
+import type { Work } from './program.ts'
 
 /** One call of the service. */
 export interface Job {

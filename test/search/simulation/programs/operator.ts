@@ -1,11 +1,11 @@
 /** The person who starts the runs, sends them values, and retries those that have failed. An open run gets no help. */
 import type { Backend } from 'millrace'
 import { type RunStatus, Workflow } from 'millrace/workflow'
-import { sleep } from '../../workload/actor.js'
-import type { Input } from './app.js'
-import type { Journal } from './journal.js'
-import type { ProgramScenario } from './scenario.js'
-import type { Service } from './service.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Input } from './app.ts'
+import type { Journal } from './journal.ts'
+import type { ProgramScenario } from './scenario.ts'
+import type { Service } from './service.ts'
 
 export class Operator {
   readonly #workflow: Workflow<Input>

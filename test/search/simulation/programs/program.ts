@@ -1,5 +1,5 @@
 /** A program is the function of a workflow as plain data. This file draws one, and `source.ts` prints it. */
-import type { Random } from '../../../support/random.js'
+import type { Random } from '../../../support/random.ts'
 
 /** How the service behind a step behaves. */
 export interface Work {

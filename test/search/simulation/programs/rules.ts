@@ -1,13 +1,13 @@
 /** The promises of a workflow to its application. The rules know a call by its place in the program, and never by its step's name. */
 import type { RunStatus } from 'millrace/workflow'
-import type { Violation } from '../../workload/checker/check.js'
-import { MIX_UP } from './app.js'
-import type { Entry, Job, Journal } from './journal.js'
-import { statementsIn } from './program.js'
-import type { ProgramScenario } from './scenario.js'
-import { misdirectedCalls } from './second-starts.js'
-import { PLANNED, placeIn, type Result } from './service.js'
-import { exceededLimits, lateTurns, overlappingParents } from './turn-rules.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import { MIX_UP } from './app.ts'
+import type { Entry, Job, Journal } from './journal.ts'
+import { statementsIn } from './program.ts'
+import type { ProgramScenario } from './scenario.ts'
+import { misdirectedCalls } from './second-starts.ts'
+import { PLANNED, placeIn, type Result } from './service.ts'
+import { exceededLimits, lateTurns, overlappingParents } from './turn-rules.ts'
 
 type Rule = (journal: Journal, scenario: ProgramScenario) => Iterable<string>
 

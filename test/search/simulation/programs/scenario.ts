@@ -1,9 +1,9 @@
 /** A program, its workers, and all that happens to them. A seed draws the scenario, and fast-check shrinks it. */
 import type { WorkflowOptions } from 'millrace/workflow'
-import type { Random } from '../../../support/random.js'
-import { Scenarios, type Shape } from '../shrinking.js'
-import { type Block, drawProgram, statementsIn } from './program.js'
-import { type Call, drawCalls } from './second-starts.js'
+import type { Random } from '../../../support/random.ts'
+import { Scenarios, type Shape } from '../shrinking.ts'
+import { type Block, drawProgram, statementsIn } from './program.ts'
+import { type Call, drawCalls } from './second-starts.ts'
 
 const INCIDENTS = ['stop', 'kill', 'kill', 'freeze', 'cut', 'lag', 'cancel'] as const
 

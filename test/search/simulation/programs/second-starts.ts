@@ -1,8 +1,8 @@
 /** Calls around starts with `ifExists: 'again'`, on one id of a second workflow. Each call must count for the start before it. */
 import type { Run, Workflow } from 'millrace/workflow'
-import type { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import type { Entry, Journal } from './journal.js'
+import type { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import type { Entry, Journal } from './journal.ts'
 
 const ID = 'reminder'
 /** Longer than all calls together. So each cancel comes before the reminder of its run. */

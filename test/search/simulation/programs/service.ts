@@ -1,7 +1,7 @@
 /** The world outside, on which closures and messages have their effects. */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { sleep } from '../../workload/actor.js'
-import type { Job, Journal } from './journal.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Job, Journal } from './journal.ts'
 
 /** Each error that a program asks for has these words. */
 export const PLANNED = 'a planned failure'

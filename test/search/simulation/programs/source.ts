@@ -1,8 +1,8 @@
 /** Prints one version of a program as JavaScript. The workers run this very text, and `app.ts` is its `app`. */
 import type { Run } from 'millrace/workflow'
-import type { App } from './app.js'
-import { type Block, type Effect, type Statement, statementsIn } from './program.js'
-import type { ProgramScenario } from './scenario.js'
+import type { App } from './app.ts'
+import { type Block, type Effect, type Statement, statementsIn } from './program.ts'
+import type { ProgramScenario } from './scenario.ts'
 
 /** `main`, and one function for each kind of child run. */
 export type Functions = Readonly<Record<string, (run: Run, app: App) => Promise<void>>>

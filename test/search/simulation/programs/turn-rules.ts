@@ -1,7 +1,7 @@
 /** The promises of limits and turns. They read the statuses of ended runs, whose instants come from the store's clock. */
 import type { RunStatus } from 'millrace/workflow'
-import type { Journal } from './journal.js'
-import type { ProgramScenario } from './scenario.js'
+import type { Journal } from './journal.ts'
+import type { ProgramScenario } from './scenario.ts'
 
 /** For each worker: the run at work, one that waits for its lane, and the two tickets that a store may put before a new key. */
 const MAX_OVERTAKING = 4

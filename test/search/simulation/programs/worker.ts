@@ -1,15 +1,15 @@
 /** One process that works on the workflow and on its task, with one version of the program. */
 import type { Delivery, Failure, MillraceWarning } from 'millrace'
 import { type Run, Task, Workflow } from 'millrace/workflow'
-import { sleep } from '../../workload/actor.js'
-import type { Link } from '../network.js'
-import { world } from '../world.js'
-import { App, type Input } from './app.js'
-import type { Job } from './journal.js'
-import type { ProgramScenario } from './scenario.js'
-import { type Reminder, remind } from './second-starts.js'
-import type { Result, Service } from './service.js'
-import type { Functions } from './source.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Link } from '../network.ts'
+import { world } from '../world.ts'
+import { App, type Input } from './app.ts'
+import type { Job } from './journal.ts'
+import type { ProgramScenario } from './scenario.ts'
+import { type Reminder, remind } from './second-starts.ts'
+import type { Result, Service } from './service.ts'
+import type { Functions } from './source.ts'
 
 const LEASE_MS = 1_000
 

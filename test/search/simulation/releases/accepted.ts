@@ -9,12 +9,12 @@
  *
  * `Seen` in `play.ts` and in `play-chains.ts` describes the fields, and `bounds.ts` adds five for programs.
  */
-import type { Plan } from '../../chains/plan.js'
-import type { Bound } from './bounds.js'
-import type { Kind } from './differences.js'
-import type { Seen } from './play.js'
-import type { Seen as SeenOfChain } from './play-chains.js'
-import { type Program, pathOf, type Step } from './program.js'
+import type { Plan } from '../../chains/plan.ts'
+import type { Bound } from './bounds.ts'
+import type { Kind } from './differences.ts'
+import type { Seen } from './play.ts'
+import type { Seen as SeenOfChain } from './play-chains.ts'
+import { type Program, pathOf, type Step } from './program.ts'
 
 const hasLabels = ({ sink, perKey }: Program) => sink === 'runWorker' && !perKey
 const meetsOutage = (step: Step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'outage')

@@ -2,8 +2,8 @@
  * Says where the later release serves a program clearly worse. Each bound is a field of its own, so a kind that lets calls or instants
  * differ does not let them grow without limit.
  */
-import type { Difference } from './differences.js'
-import type { Seen } from './play.js'
+import type { Difference } from './differences.ts'
+import type { Seen } from './play.ts'
 
 /** Each bound has its figures, and the most that a figure may become. */
 const BOUNDS = {

@@ -1,10 +1,10 @@
 /** These tests need the git history. `npm run simulate -- --compare --seed N` shows the plays of a seed. */
 import { describe, expect, it } from 'vitest'
-import { upTo } from '../../../support/pipelines.js'
-import { NEWEST, TODAY } from '../../../support/releases/versions.js'
-import { scaled } from '../../../support/scale.js'
-import { ACCEPTED } from './accepted.js'
-import { compare, unaccepted } from './compare.js'
+import { upTo } from '../../../support/pipelines.ts'
+import { NEWEST, TODAY } from '../../../support/releases/versions.ts'
+import { scaled } from '../../../support/scale.ts'
+import { ACCEPTED } from './accepted.ts'
+import { compare, unaccepted } from './compare.ts'
 
 const seedsUpTo = (count: number) => upTo(count).map((index) => index + 1)
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { ACCEPTED } from './accepted.js'
+import { ACCEPTED } from './accepted.ts'
 
 const inOneLine = (text: string) => text.replaceAll(/\s+/g, ' ')
 

@@ -9,14 +9,14 @@
  *   accepted.ts     the differences of the working tree that are meant
  *   print.ts        the output of `npm run simulate -- --compare`
  */
-import { describePlan, planOf } from '../../chains/plan.js'
-import type { Change } from '../simulator.js'
-import { exceededBounds } from './bounds.js'
-import { accepting, type Difference, differencesOf, type Fields, type Kind } from './differences.js'
-import { drawProgram } from './draw.js'
-import { runOnRelease } from './on-release.js'
-import type { Seen } from './play.js'
-import { describeProgram } from './program.js'
+import { describePlan, planOf } from '../../chains/plan.ts'
+import type { Change } from '../simulator.ts'
+import { exceededBounds } from './bounds.ts'
+import { accepting, type Difference, differencesOf, type Fields, type Kind } from './differences.ts'
+import { drawProgram } from './draw.ts'
+import { runOnRelease } from './on-release.ts'
+import type { Seen } from './play.ts'
+import { describeProgram } from './program.ts'
 
 interface Subject<Drawn> {
   readonly player: string

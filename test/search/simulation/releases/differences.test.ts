@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { accepting, differencesOf } from './differences.js'
+import { accepting, differencesOf } from './differences.ts'
 
 const before = { calls: [1, 1], endedAt: 5, faults: [] }
 const kind = { changelog: 'an entry', fields: ['endedAt', 'faults'] }

@@ -3,8 +3,8 @@
  *
  * A release breaks a program where a trouble meets the feature that deals with it. So each trouble raises the odds of such features.
  */
-import { Random } from '../../../support/random.js'
-import type { Call, Outage, Program, Step, Trouble } from './program.js'
+import { Random } from '../../../support/random.ts'
+import type { Call, Outage, Program, Step, Trouble } from './program.ts'
 
 const USUAL = {
   route: 0.2,

@@ -2,9 +2,9 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.js'
-import { TODAY } from '../../../support/releases/versions.js'
-import { type Change, planting, runBundled } from '../simulator.js'
+import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.ts'
+import { TODAY } from '../../../support/releases/versions.ts'
+import { type Change, planting, runBundled } from '../simulator.ts'
 
 export async function runOnRelease<Result>(
   release: string,

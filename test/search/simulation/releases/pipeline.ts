@@ -2,7 +2,7 @@
 import type { Backend, Delivery } from 'millrace'
 import * as millrace from 'millrace'
 import type { Observable } from 'rxjs'
-import type { Call, Item, Step } from './program.js'
+import type { Call, Item, Step } from './program.ts'
 
 type Message = Delivery<Item>
 type Operator = (flow: Observable<never>) => Observable<unknown>

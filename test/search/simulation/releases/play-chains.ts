@@ -1,7 +1,7 @@
 /** Plays the chains of `../../chains` on one release, in a process of its own. Prints what a user would see of each. */
-import { planOf } from '../../chains/plan.js'
-import { play } from '../../chains/play.js'
-import { faultsOf } from '../../chains/rules.js'
+import { planOf } from '../../chains/plan.ts'
+import { play } from '../../chains/play.ts'
+import { faultsOf } from '../../chains/rules.ts'
 
 /** A message is named by its payload. */
 export interface Seen {

@@ -1,14 +1,14 @@
 /** The program that `compare.ts` bundles with each release, and starts. It plays programs, and prints what their users would see. */
-import '../world.js'
+import '../world.ts'
 import { type Failure, merge, Queue, run, runWorker } from 'millrace'
 import type { Observable } from 'rxjs'
-import { Random } from '../../../support/random.js'
-import { Link, RELIABLE, simulatedStore } from '../network.js'
-import { Process, world } from '../world.js'
-import { drawProgram } from './draw.js'
-import { PARTS, pipelineOf } from './pipeline.js'
-import { type Call, type Item, itemOf, keyOf, type Program, pathOf } from './program.js'
-import { Service } from './service.js'
+import { Random } from '../../../support/random.ts'
+import { Link, RELIABLE, simulatedStore } from '../network.ts'
+import { Process, world } from '../world.ts'
+import { drawProgram } from './draw.ts'
+import { PARTS, pipelineOf } from './pipeline.ts'
+import { type Call, type Item, itemOf, keyOf, type Program, pathOf } from './program.ts'
+import { Service } from './service.ts'
 
 /** `'lost'`: the message is acked, but the handler has not finished it, or one of its parts. */
 type End = 'done' | 'dead' | 'unfinished' | 'lost'

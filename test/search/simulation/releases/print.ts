@@ -1,5 +1,5 @@
 /** The output of `npm run simulate -- --compare`. */
-import { type Compared, type Comparison, unaccepted } from './compare.js'
+import { type Compared, type Comparison, unaccepted } from './compare.ts'
 
 const SHOWN_IN_FULL = 3
 const LISTED_SEEDS = 20

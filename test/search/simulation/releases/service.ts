@@ -1,8 +1,8 @@
 /** The service of one step, for all workers. A call's luck depends on its message and visit, and not on other calls. */
 import { RetryAfter } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { world } from '../world.js'
-import type { Call, Item, Outage, Program, Trouble } from './program.js'
+import { Random } from '../../../support/random.ts'
+import { world } from '../world.ts'
+import type { Call, Item, Outage, Program, Trouble } from './program.ts'
 
 type Visit = Item & { readonly visit: number }
 

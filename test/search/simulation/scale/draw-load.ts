@@ -1,8 +1,8 @@
 /** Draws a service whose lanes suffice for its traffic. A longer play has fewer workers and a lower rate, to stay cheap. */
-import { Random } from '../../../support/random.js'
-import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
-import { capacityOf, type Load, mayHaveEffect, type Trouble } from './load.js'
+import { Random } from '../../../support/random.ts'
+import { LANES, PROGRAMS, ROWS, TIMEOUT_MS } from '../../workload/readme-programs.ts'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.ts'
+import { capacityOf, type Load, mayHaveEffect, type Trouble } from './load.ts'
 
 const MESSAGES = { webhooks: 1_500, import: 400 }
 const REPORTS = 1_000

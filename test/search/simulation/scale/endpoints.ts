@@ -1,12 +1,12 @@
 /** The endpoints of all tenants. */
 
-import type { Random } from '../../../support/random.js'
-import type { Row } from '../../workload/readme-programs.js'
-import { CONNECT_MS, errorOf, NETWORK_CODES, type Symptom, wait } from '../fleet/failures.js'
-import { SECOND } from '../units.js'
-import { world } from '../world.js'
-import { idIn, type Ledger, type Message } from './ledger.js'
-import { CALL_MS, isActive, mayHaveEffect } from './load.js'
+import type { Random } from '../../../support/random.ts'
+import type { Row } from '../../workload/readme-programs.ts'
+import { CONNECT_MS, errorOf, NETWORK_CODES, type Symptom, wait } from '../fleet/failures.ts'
+import { SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import { idIn, type Ledger, type Message } from './ledger.ts'
+import { CALL_MS, isActive, mayHaveEffect } from './load.ts'
 
 const RESTART_MS = 5 * SECOND
 

@@ -6,10 +6,10 @@
  *   ledger.ts   records what happens, and rules.ts judges that record
  *   program.ts  plays one load in a process of its own, so that its heap can be measured
  */
-import type { Violation } from '../../workload/checker/check.js'
-import { runBundled } from '../simulator.js'
-import { MINUTE, SECOND } from '../units.js'
-import type { Figures, Load } from './load.js'
+import type { Violation } from '../../workload/checker/check.ts'
+import { runBundled } from '../simulator.ts'
+import { MINUTE, SECOND } from '../units.ts'
+import type { Figures, Load } from './load.ts'
 
 export interface Order {
   readonly load: Load

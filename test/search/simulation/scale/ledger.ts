@@ -3,12 +3,12 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { QueueStats } from 'millrace'
-import { quantile } from '../../workload/quantile.js'
-import { LANES, ROWS, type Row } from '../../workload/readme-programs.js'
-import { PORT } from '../fleet/failures.js'
-import { SECOND } from '../units.js'
-import { world } from '../world.js'
-import type { Figures, Load, Trouble } from './load.js'
+import { quantile } from '../../workload/quantile.ts'
+import { LANES, ROWS, type Row } from '../../workload/readme-programs.ts'
+import { PORT } from '../fleet/failures.ts'
+import { SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import type { Figures, Load, Trouble } from './load.ts'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage: () => void = runInNewContext('gc')

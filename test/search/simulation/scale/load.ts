@@ -1,8 +1,8 @@
 /** A load describes a large service as plain data: its traffic, its workers, and what goes wrong. Times count from the start of the play. */
 
-import { LANES, type ProgramName, ROWS, ROWS_PER_SECOND } from '../../workload/readme-programs.js'
-import type { Symptom } from '../fleet/failures.js'
-import { SECOND } from '../units.js'
+import { LANES, type ProgramName, ROWS, ROWS_PER_SECOND } from '../../workload/readme-programs.ts'
+import type { Symptom } from '../fleet/failures.ts'
+import { SECOND } from '../units.ts'
 
 export const CALL_MS = 200
 

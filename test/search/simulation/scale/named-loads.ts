@@ -1,7 +1,7 @@
 /** One quick load for each known danger. All rules hold for each load, and some loads add bounds of their own. */
-import { PROGRAMS, type ProgramName } from '../../workload/readme-programs.js'
-import { DAY, HOUR, MINUTE, SECOND } from '../units.js'
-import type { Load } from './load.js'
+import { PROGRAMS, type ProgramName } from '../../workload/readme-programs.ts'
+import { DAY, HOUR, MINUTE, SECOND } from '../units.ts'
+import type { Load } from './load.ts'
 
 /** A field with the name of a program has the changes for that program. `false` leaves the program out. */
 type Named = Pick<Load, 'ms' | 'troubles'> & Partial<Load> & { [Program in ProgramName]?: Partial<Load> | false }

@@ -1,14 +1,14 @@
 /** Plays one load in virtual time. */
 import type { Queue } from 'millrace'
-import { Random } from '../../../support/random.js'
-import { sleep } from '../../workload/actor.js'
-import { Fleet, workerName } from '../fleet/fleet.js'
-import { HOUR, MINUTE, SECOND } from '../units.js'
-import { EPOCH, world } from '../world.js'
-import { Endpoints } from './endpoints.js'
-import { idIn, Ledger, type Message, urlOf } from './ledger.js'
-import { isActive, type Load, type Trouble } from './load.js'
-import { type Connection, connect, countWrites, work } from './worker.js'
+import { Random } from '../../../support/random.ts'
+import { sleep } from '../../workload/actor.ts'
+import { Fleet, workerName } from '../fleet/fleet.ts'
+import { HOUR, MINUTE, SECOND } from '../units.ts'
+import { EPOCH, world } from '../world.ts'
+import { Endpoints } from './endpoints.ts'
+import { idIn, Ledger, type Message, urlOf } from './ledger.ts'
+import { isActive, type Load, type Trouble } from './load.ts'
+import { type Connection, connect, countWrites, work } from './worker.ts'
 
 /** A worker that goes round in circles would take hours to play. So a play ends early after so many writes. A worker's share is a minute of its search. */
 const MAX_WRITES = { base: 30_000, perMessage: 3, perSecond: 1, perWorker: 6_000 }

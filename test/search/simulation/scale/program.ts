@@ -1,11 +1,11 @@
 /** The program that `judge.ts` bundles and starts. It plays one load, and the variants with which the rules compare that load. */
-import '../world.js'
-import { exitIfFrozen } from '../fleet/freeze-guard.js'
-import { MINUTE } from '../units.js'
-import type { Order, Verdict } from './judge.js'
-import type { Load } from './load.js'
-import { Play, type Watcher } from './play.js'
-import { mostEffectsIn, RULES } from './rules.js'
+import '../world.ts'
+import { exitIfFrozen } from '../fleet/freeze-guard.ts'
+import { MINUTE } from '../units.ts'
+import type { Order, Verdict } from './judge.ts'
+import type { Load } from './load.ts'
+import { Play, type Watcher } from './play.ts'
+import { mostEffectsIn, RULES } from './rules.ts'
 
 Error.stackTraceLimit = 0
 exitIfFrozen()

@@ -1,9 +1,9 @@
 /** What a large service may expect of `runWorker`. Each rule returns its complaints. */
-import { quantile } from '../../workload/quantile.js'
-import { workerName } from '../fleet/fleet.js'
-import { DAY, MINUTE, SECOND } from '../units.js'
-import type { Ledger, Message } from './ledger.js'
-import { capacityOf, type Figures, type Load, type Trouble } from './load.js'
+import { quantile } from '../../workload/quantile.ts'
+import { workerName } from '../fleet/fleet.ts'
+import { DAY, MINUTE, SECOND } from '../units.ts'
+import type { Ledger, Message } from './ledger.ts'
+import { capacityOf, type Figures, type Load, type Trouble } from './load.ts'
 
 const MAX_WAIT_MS = 2 * SECOND
 const AFTER_DEPLOY_MS = 2 * MINUTE

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { judge } from './judge.js'
-import { loadsNamed } from './named-loads.js'
+import { judge } from './judge.ts'
+import { loadsNamed } from './named-loads.ts'
 
 /** The other loads take long, and `test/features/service-outages` has their rules in small. */
 const LOADS = [

@@ -1,12 +1,12 @@
 /** The queues and the program of one process. */
 import { type Backend, Queue } from 'millrace'
 import type { BackendOwner, QueueDriver } from 'millrace/driver'
-import { sleep } from '../../workload/actor.js'
-import { type Row, runProgram } from '../../workload/readme-programs.js'
-import type { Main } from '../fleet/fleet.js'
-import type { Link } from '../network.js'
-import type { Endpoints } from './endpoints.js'
-import type { Ledger } from './ledger.js'
+import { sleep } from '../../workload/actor.ts'
+import { type Row, runProgram } from '../../workload/readme-programs.ts'
+import type { Main } from '../fleet/fleet.ts'
+import type { Link } from '../network.ts'
+import type { Endpoints } from './endpoints.ts'
+import type { Ledger } from './ledger.ts'
 
 const QUEUE = 'jobs'
 const SAVE_MS = 20

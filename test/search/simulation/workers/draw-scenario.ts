@@ -1,8 +1,8 @@
 /** Draws a pipeline, two troubles and a few quiet tenants. Slow calls and few messages keep a play cheap. */
-import type { Random } from '../../../support/random.js'
-import type { Deploy, Message } from '../outages/scenario.js'
-import { Scenarios } from '../shrinking.js'
-import { MINUTE, SECOND } from '../units.js'
+import type { Random } from '../../../support/random.ts'
+import type { Deploy, Message } from '../outages/scenario.ts'
+import { Scenarios } from '../shrinking.ts'
+import { MINUTE, SECOND } from '../units.ts'
 import {
   allOf,
   type Calling,
@@ -14,7 +14,7 @@ import {
   type Steps,
   type Trouble,
   type WorkerScenario,
-} from './scenario.js'
+} from './scenario.ts'
 
 const OUTAGE_AT_MS = 15 * SECOND
 const USUAL_ROWS = 2

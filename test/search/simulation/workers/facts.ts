@@ -1,7 +1,7 @@
 /** What has become of each message of a play. */
-import { type Journal, nameOf } from '../outages/journal.js'
-import type { Message } from '../outages/scenario.js'
-import { callsFor, type WorkerScenario } from './scenario.js'
+import { type Journal, nameOf } from '../outages/journal.ts'
+import type { Message } from '../outages/scenario.ts'
+import { callsFor, type WorkerScenario } from './scenario.ts'
 
 export interface Fate extends Message {
   /** When the last of its calls first succeeded. Infinity if a call is missing. */

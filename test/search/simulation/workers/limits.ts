@@ -1,5 +1,5 @@
 /** The shapes in which a troubled key can delay others. A search counts their plays and prints their delays. All other rules hold for them. */
-import { allOf, type Calling, callersOf, type Trouble, type WorkerScenario } from './scenario.js'
+import { allOf, type Calling, callersOf, type Trouble, type WorkerScenario } from './scenario.ts'
 
 /** A healthy key leaves only one lane of such a step free. */
 const FEW_LANES = 4

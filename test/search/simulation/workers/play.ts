@@ -9,15 +9,15 @@
  *   limits.ts    names the shapes that cannot isolate their keys
  */
 
-import { brokenRules } from '../broken-rules.js'
-import { record } from '../outages/direct.js'
-import { idOf } from '../outages/journal.js'
-import type { Played } from '../play.js'
-import { MINUTE } from '../units.js'
-import { Facts } from './facts.js'
-import { sourceOf, work } from './program.js'
-import { countsOf, delayOf, WORKER_RULES } from './rules.js'
-import { FIRST_QUIET_TENANT, type WorkerScenario } from './scenario.js'
+import { brokenRules } from '../broken-rules.ts'
+import { record } from '../outages/direct.ts'
+import { idOf } from '../outages/journal.ts'
+import type { Played } from '../play.ts'
+import { MINUTE } from '../units.ts'
+import { Facts } from './facts.ts'
+import { sourceOf, work } from './program.ts'
+import { countsOf, delayOf, WORKER_RULES } from './rules.ts'
+import { FIRST_QUIET_TENANT, type WorkerScenario } from './scenario.ts'
 
 const LAST_CALL_MS = 15 * MINUTE
 

@@ -1,7 +1,7 @@
 /** Prints a pipeline as the program that a user would write, and compiles that text. So a replay shows exactly what has run. */
 import * as millrace from 'millrace'
-import { code, listed, literal, more } from '../../workload/pipelines/source.js'
-import type { Surroundings } from '../outages/direct.js'
+import { code, listed, literal, more } from '../../workload/pipelines/source.ts'
+import type { Surroundings } from '../outages/direct.ts'
 import {
   branchOf,
   type Calling,
@@ -11,8 +11,8 @@ import {
   type Steps,
   TIMEOUT_MS,
   type WorkerScenario,
-} from './scenario.js'
-import { callsOf } from './services.js'
+} from './scenario.ts'
+import { callsOf } from './services.ts'
 
 /** A real signal must end the search. It would otherwise stop the workers of one play, which then breaks a rule. */
 const SINKS = { ofFlow: 'runWorker', ofQueue: 'runWorker', options: { handleSignals: false } }

@@ -1,11 +1,11 @@
 /** What `runWorker` promises. */
-import { type Delay, MAX_DELAY_MS } from '../isolation/rules.js'
-import { idOf } from '../outages/journal.js'
-import { FLEET_RULES } from '../outages/rules.js'
-import { MINUTE, SECOND } from '../units.js'
-import type { Facts, Fate } from './facts.js'
-import { limitOf } from './limits.js'
-import { TIMEOUT_MS } from './scenario.js'
+import { type Delay, MAX_DELAY_MS } from '../isolation/rules.ts'
+import { idOf } from '../outages/journal.ts'
+import { FLEET_RULES } from '../outages/rules.ts'
+import { MINUTE, SECOND } from '../units.ts'
+import type { Facts, Fate } from './facts.ts'
+import { limitOf } from './limits.ts'
+import { TIMEOUT_MS } from './scenario.ts'
 
 const MAX_STOP_MS = 10 * SECOND
 /** A worker learns of the end of an outage by its next probe. Chance decides when that is due, and the probe before may hang. */

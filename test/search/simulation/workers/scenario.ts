@@ -1,6 +1,6 @@
 /** The first version of a service: a pipeline with `runWorker`, `perKey: {}` and a `timeoutMs`, and the troubles that it meets. */
-import type { FleetScenario, Item, Message } from '../outages/scenario.js'
-import { SECOND } from '../units.js'
+import type { FleetScenario, Item, Message } from '../outages/scenario.ts'
+import { SECOND } from '../units.ts'
 
 export const TIMEOUT_MS = 5 * SECOND
 /** The tenants below this number may have a trouble. The others are quiet. */

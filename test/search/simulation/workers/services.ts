@@ -1,13 +1,13 @@
 /** The API and the database, with their troubles. A call for several items fails as a whole. */
 import { delay } from 'abort-controller-x'
 import { batchSignal, type Delivery, RetryAfter } from 'millrace'
-import { sleep } from '../../workload/actor.js'
-import type { Journal } from '../outages/journal.js'
-import type { Item } from '../outages/scenario.js'
-import { ERRORS, isBad } from '../outages/services.js'
-import { HOUR, SECOND } from '../units.js'
-import { world } from '../world.js'
-import { type Calling, callersOf, TIMEOUT_MS, type Trouble, type WorkerScenario } from './scenario.js'
+import { sleep } from '../../workload/actor.ts'
+import type { Journal } from '../outages/journal.ts'
+import type { Item } from '../outages/scenario.ts'
+import { ERRORS, isBad } from '../outages/services.ts'
+import { HOUR, SECOND } from '../units.ts'
+import { world } from '../world.ts'
+import { type Calling, callersOf, TIMEOUT_MS, type Trouble, type WorkerScenario } from './scenario.ts'
 
 const CALL_MS = 100
 const REFUSAL_MS = 20

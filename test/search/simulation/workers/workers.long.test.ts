@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { search } from '../simulator.js'
-import { WORKER_FAULTS } from './planted-faults.js'
+import { search } from '../simulator.ts'
+import { WORKER_FAULTS } from './planted-faults.ts'
 
 const SEEDS = { from: 1, seeds: 30, family: 'workers' } as const
 

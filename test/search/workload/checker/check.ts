@@ -12,13 +12,13 @@
  * between its two notes, and a call without a reply may have taken effect or not. In the simulator the store notes the calls, so
  * no such doubt is left, and the same rules become exact.
  */
-import type { Entry } from '../history.js'
-import { CONSUMER_RULES } from './consumer-rules.js'
-import { CURSOR_RULES } from './cursor-rules.js'
-import { type Facts, Ledger } from './ledger.js'
-import { MESSAGE_RULES } from './message-rules.js'
-import { ORDER_RULES } from './order-rules.js'
-import { RUN_RULES } from './run-rules.js'
+import type { Entry } from '../history.ts'
+import { CONSUMER_RULES } from './consumer-rules.ts'
+import { CURSOR_RULES } from './cursor-rules.ts'
+import { type Facts, Ledger } from './ledger.ts'
+import { MESSAGE_RULES } from './message-rules.ts'
+import { ORDER_RULES } from './order-rules.ts'
+import { RUN_RULES } from './run-rules.ts'
 
 export interface Violation {
   readonly rule: string

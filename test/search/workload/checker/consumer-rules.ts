@@ -1,6 +1,6 @@
 /** Holds what the engine did against what handlers did and saw, and holds each stop to its promise. */
 import type { ClaimRequest } from 'millrace/driver'
-import { argumentOf, type Granted, type Ledger, nameOf, type Rules, replyOf, type Ticked, type Work } from './ledger.js'
+import { argumentOf, type Granted, type Ledger, nameOf, type Rules, replyOf, type Ticked, type Work } from './ledger.ts'
 
 /** After an outage, a call may pause for so long before its next try. */
 const BACKOFF_MS = 2_000

@@ -1,5 +1,5 @@
 /** A job goes on where it has stopped. The cursors of the workload count pages, so they only rise. */
-import { nameOf, type Rules, successionsIn } from './ledger.js'
+import { nameOf, type Rules, successionsIn } from './ledger.ts'
 
 export const CURSOR_RULES: Rules = {
   *'a job goes on from its last cursor'(ledger) {

@@ -8,8 +8,8 @@ import type {
   SettleCommand,
   SettleResult,
 } from 'millrace/driver'
-import type { Entry, Note } from '../history.js'
-import type { Plan } from '../plan.js'
+import type { Entry, Note } from '../history.ts'
+import type { Plan } from '../plan.ts'
 
 /** What the checker knows of a run beside its history. */
 export interface Facts {

@@ -2,8 +2,8 @@
 
 import type { QueueStats } from 'millrace'
 import type { SettleCommand, SettleResult } from 'millrace/driver'
-import { isRequest } from '../../../../src/contract/reserved/names.js'
-import { conserved } from '../../../../src/testing/conserved.js'
+import { isRequest } from '../../../../src/contract/reserved/names.ts'
+import { conserved } from '../../../../src/testing/conserved.ts'
 import {
   argumentOf,
   type Call,
@@ -16,7 +16,7 @@ import {
   replyOf,
   type Settlement,
   successionsIn,
-} from './ledger.js'
+} from './ledger.ts'
 
 export const MESSAGE_RULES: Rules = {
   *'no message is lost'(ledger) {

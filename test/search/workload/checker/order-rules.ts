@@ -8,7 +8,7 @@ import {
   type Message,
   nameOf,
   type Rules,
-} from './ledger.js'
+} from './ledger.ts'
 
 /** The second of the promise, and the way of a claim or a question through the network and the operators. */
 const NOTICES_PAUSE_MS = 1_000 + 200

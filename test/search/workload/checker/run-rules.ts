@@ -1,8 +1,8 @@
 /** Holds what the closures of a run have seen against its end and its stream. `../runs/script.ts` explains the trail. */
 import { isDeepStrictEqual } from 'node:util'
 import type { RunEvent } from 'millrace/workflow'
-import { PLANNED } from '../runs/script.js'
-import type { Ledger, Rules, Ticked } from './ledger.js'
+import { PLANNED } from '../runs/script.ts'
+import type { Ledger, Rules, Ticked } from './ledger.ts'
 
 export const RUN_RULES: Rules = {
   *'each run ends as its script says'(ledger) {

@@ -14,9 +14,9 @@ import {
   type SourceOptions,
 } from 'millrace'
 import { BehaviorSubject, map, type Observable } from 'rxjs'
-import type { Random } from '../../../support/random.js'
-import { branchOf, costOf, isPoisonFor, keyOf, type PartCounts, partsOf, passes, workFor } from './model.js'
-import type { Rate, Split, Work } from './pipeline.js'
+import type { Random } from '../../../support/random.ts'
+import { branchOf, costOf, isPoisonFor, keyOf, type PartCounts, partsOf, passes, workFor } from './model.ts'
+import type { Rate, Split, Work } from './pipeline.ts'
 
 type Item = Delivery<string>
 type SplitShape = PartCounts & Pick<Split, 'isLazy' | 'pageSize' | 'changes'>

@@ -1,5 +1,5 @@
 /** Draws a pipeline. Most are small, so that a rare pair of operators meets without a crowd of others. */
-import type { Random } from '../../../support/random.js'
+import type { Random } from '../../../support/random.ts'
 import {
   type Batch,
   type Handler,
@@ -12,7 +12,7 @@ import {
   type Step,
   type Way,
   type Work,
-} from './pipeline.js'
+} from './pipeline.ts'
 
 /** What the functions of a pipeline may do. Each pipeline has only some of it, because a rule must excuse what a hang can cause. */
 export interface Mood {

@@ -14,7 +14,7 @@ import {
   type Step,
   type Steps,
   type Work,
-} from './pipeline.js'
+} from './pipeline.ts'
 
 /** From 0 to 1, and always the same for the same words. */
 function hash(...words: string[]): number {

@@ -2,7 +2,7 @@
 import * as stream from 'node:stream'
 import * as millrace from 'millrace'
 import * as rx from 'rxjs'
-import type { App } from './app.js'
+import type { App } from './app.ts'
 import {
   type Batch,
   type Fork,
@@ -17,7 +17,7 @@ import {
   type Split,
   type Step,
   type Steps,
-} from './pipeline.js'
+} from './pipeline.ts'
 
 /** Consumes the pipeline until it ends. `signal` asks for the stop. */
 export type Main = (app: App, signal: AbortSignal) => Promise<void>

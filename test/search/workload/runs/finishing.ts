@@ -1,7 +1,7 @@
 /** The end of all runs, once the faults are over. */
 import type { RunEvent, RunSummary } from 'millrace/workflow'
-import { Records } from '../../../../src/workflow/records.js'
-import { type Actor, type ScriptedFlow, sleep } from '../actor.js'
+import { Records } from '../../../../src/workflow/records.ts'
+import { type Actor, type ScriptedFlow, sleep } from '../actor.ts'
 
 /** Retries each failed run until it can get no further. Then notes its end and its stream, and at last what outlasts `keepMs`. */
 export async function finishRuns(actor: Actor, flow: ScriptedFlow, pollMs: number): Promise<void> {

@@ -10,8 +10,8 @@
 import assert from 'node:assert'
 import { type Failure, MillraceError, type SinkOptions } from 'millrace'
 import { type DoContext, NonRetryableError, type Run } from 'millrace/workflow'
-import { type Actor, type Queues, sleep } from '../actor.js'
-import type { Act, Script } from '../plan.js'
+import { type Actor, type Queues, sleep } from '../actor.ts'
+import type { Act, Script } from '../plan.ts'
 
 /** The message of each error that a script asks for. */
 export const PLANNED = 'a planned failure'

@@ -1,6 +1,6 @@
 /** The calls of a producer to one run. */
 import type { RunEvent } from 'millrace/workflow'
-import { type Actor, type ScriptedFlow, sleep } from '../actor.js'
+import { type Actor, type ScriptedFlow, sleep } from '../actor.ts'
 
 /** Starts a run, and steers it with pauses of up to `pauseMs`. Fulfils when all calls have ended. */
 export async function steerRun(actor: Actor, flow: ScriptedFlow, pauseMs: number): Promise<void> {

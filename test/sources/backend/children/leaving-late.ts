@@ -8,7 +8,7 @@ import { etcdBackend } from 'millrace/etcd'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

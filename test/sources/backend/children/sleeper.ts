@@ -1,11 +1,11 @@
 /** Sleeps for eight hours with a claim, a delayed message and a waiting consumer. Reports what it finds afterwards. */
-import './wall-clock.js'
+import './wall-clock.ts'
 import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 import { memoryBackend } from 'millrace/memory'
-import { DriverClient } from '../../../support/driver-client.js'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { wallClock } from './wall-clock.js'
+import { DriverClient } from '../../../support/driver-client.ts'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { wallClock } from './wall-clock.ts'
 
 keepSteadyTime()
 

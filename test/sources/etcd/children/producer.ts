@@ -3,13 +3,13 @@
  *
  * Usage: `producer.ts URL QUEUE CLOCK_OFF_MS`
  */
-import { offMs } from './clock.js'
+import { offMs } from './clock.ts'
 
 // The clock comes first, because other modules may read the time while they load.
 
 import { type Entry, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

@@ -4,10 +4,10 @@
  * Usage: `worker.ts HOSTS QUEUE handle|block LEASE_MS`
  */
 import { Queue } from 'millrace'
-import { steadyBackend } from '../../../support/sources/etcd/steady-backend.js'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { work } from '../../../support/worker.js'
-import { block } from './block.js'
+import { steadyBackend } from '../../../support/sources/etcd/steady-backend.ts'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { work } from '../../../support/worker.ts'
+import { block } from './block.ts'
 
 const [, , hosts = '', name = '', what = '', leaseMs] = process.argv
 // Steady time would take a blocked event loop for a stall.

@@ -1,10 +1,10 @@
 /** A worker whose wall clock the test sets. Each message from the test is one call, and gets one answer. */
-import '../../backend/children/wall-clock.js'
+import '../../backend/children/wall-clock.ts'
 import { type MillraceWarning, Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
-import { DriverClient } from '../../../support/driver-client.js'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { wallClock } from '../../backend/children/wall-clock.js'
+import { DriverClient } from '../../../support/driver-client.ts'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { wallClock } from '../../backend/children/wall-clock.ts'
 
 keepSteadyTime()
 

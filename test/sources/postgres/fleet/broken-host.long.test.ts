@@ -1,9 +1,9 @@
 /** A fleet on a quiet queue, in which the workers of some hosts fail each job. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { until } from '../../../support/wait.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -1,7 +1,7 @@
 import type { Backend } from 'millrace'
-import { DEFAULT_SETTINGS, type Hint } from '../../../../src/contract/driver/driver.js'
-import { DriverClient } from '../../../support/driver-client.js'
-import { until } from '../../../support/wait.js'
+import { DEFAULT_SETTINGS, type Hint } from '../../../../src/contract/driver/driver.ts'
+import { DriverClient } from '../../../support/driver-client.ts'
+import { until } from '../../../support/wait.ts'
 
 export type Member = DriverClient & { readonly hints: Hint[] }
 

@@ -1,12 +1,12 @@
 /** The work of one client must not hold other clients up. */
 import { Socket } from 'node:net'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { idsOf } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
-import { idleMember, nextWaits } from './member.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { idsOf } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
+import { idleMember, nextWaits } from './member.ts'
 
 ignoreStalls()
 

@@ -1,11 +1,11 @@
 /** Which process of a fleet claims a retry. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { until } from '../../../support/wait.js'
-import { idleMember, type Member, nextWaits } from './member.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../../support/wait.ts'
+import { idleMember, type Member, nextWaits } from './member.ts'
 
 ignorePostgresStalls()
 

@@ -2,11 +2,11 @@ import { bytes } from 'millrace'
 import { postgresSchema } from 'millrace/postgres'
 import pg from 'pg'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { expectStats } from '../../../support/queues.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -1,9 +1,9 @@
 import { consume } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { all } from '../../../../conformance/wait.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { changed, Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { all } from '../../../../conformance/wait.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { changed, Rig } from '../../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -3,12 +3,12 @@ import { Socket } from 'node:net'
 import { consume } from 'millrace'
 import pg from 'pg'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { LOGIN, startHostedPooler } from '../../../support/servers/postgres/hosted-pooler.js'
-import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { followed, nameOf } from '../../../support/traffic.js'
+import { expectStats } from '../../../support/queues.ts'
+import { LOGIN, startHostedPooler } from '../../../support/servers/postgres/hosted-pooler.ts'
+import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { followed, nameOf } from '../../../support/traffic.ts'
 
 ignorePostgresStalls()
 

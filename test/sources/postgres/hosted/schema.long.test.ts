@@ -1,13 +1,13 @@
 /** Tools and operators change the schema. */
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { REVISIONS } from '../../../../src/sources/postgres/sql/schema.js'
-import { expectStats } from '../../../support/queues.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.js'
-import { expectRefusal, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { idsOf } from '../../../support/traffic.js'
+import { REVISIONS } from '../../../../src/sources/postgres/sql/schema.ts'
+import { expectStats } from '../../../support/queues.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { withOldSchema } from '../../../support/sources/postgres/operating/old-schema.ts'
+import { expectRefusal, expectToWork, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { idsOf } from '../../../support/traffic.ts'
 
 ignorePostgresStalls()
 

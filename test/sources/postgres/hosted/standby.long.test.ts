@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
-import { startPostgresService } from '../../../support/servers/postgres/service.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { until } from '../../../support/wait.js'
+import { expectStats } from '../../../support/queues.ts'
+import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.ts'
+import { startPostgresService } from '../../../support/servers/postgres/service.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -1,11 +1,11 @@
 /** Each burst takes longer than the time limit of a call. */
 import { Topic } from 'millrace'
 import { afterAll, it, type TestContext } from 'vitest'
-import { range } from '../../../../conformance/wait.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { changed, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { range } from '../../../../conformance/wait.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { changed, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,15 +1,15 @@
 /** The time limits of the connections, on a real server and a clock that the test moves. */
 import pg from 'pg'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { Database } from '../../../../src/sources/postgres/connection/database.js'
-import { Listener } from '../../../../src/sources/postgres/connection/listener.js'
-import { Target } from '../../../../src/sources/postgres/connection/target.js'
-import { HandClock } from '../../../support/hand-clock.js'
-import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
-import { startRelay } from '../../../support/servers/relay.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { changed, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { until } from '../../../support/wait.js'
+import { Database } from '../../../../src/sources/postgres/connection/database.ts'
+import { Listener } from '../../../../src/sources/postgres/connection/listener.ts'
+import { Target } from '../../../../src/sources/postgres/connection/target.ts'
+import { HandClock } from '../../../support/hand-clock.ts'
+import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.ts'
+import { startRelay } from '../../../support/servers/relay.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { changed, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../../support/wait.ts'
 
 const server = await startPostgres()
 afterAll(() => server.stop())

@@ -3,13 +3,13 @@
 import type { Delivery } from 'millrace'
 import { Task, Workflow } from 'millrace/workflow'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { pause } from '../../../support/real-time.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { idsOf } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
+import { expectStats } from '../../../support/queues.ts'
+import { pause } from '../../../support/real-time.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { idsOf } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

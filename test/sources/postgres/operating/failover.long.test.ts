@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { expectRefusal, expectToWork, hasListener, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { followed } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
+import { expectStats } from '../../../support/queues.ts'
+import { postgresUrl, startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { expectRefusal, expectToWork, hasListener, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { followed } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

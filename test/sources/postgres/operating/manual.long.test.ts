@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.ts'
 
 ignorePostgresStalls()
 

@@ -1,20 +1,20 @@
 /** PgBouncer in transaction mode, with fewer connections to the server than it has clients. */
 
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
-import { withoutPoll } from '../../../support/rig.js'
-import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { withoutPoll } from '../../../support/rig.ts'
+import { startPgBouncer } from '../../../support/servers/postgres/pgbouncer.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
 import {
   changed,
   expectRefusal,
   expectToWork,
   hasListener,
   Rig,
-} from '../../../support/sources/postgres/operating/rig.js'
-import { followed } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
-import { idleMember, nextWaits } from '../fleet/member.js'
+} from '../../../support/sources/postgres/operating/rig.ts'
+import { followed } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
+import { idleMember, nextWaits } from '../fleet/member.ts'
 
 ignorePostgresStalls()
 

@@ -1,9 +1,9 @@
 import { postgresSchema } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { withoutPoll } from '../../../support/rig.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { expectStats } from '../../../support/queues.ts'
+import { withoutPoll } from '../../../support/rig.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
 import {
   changed,
   expectRefusal,
@@ -11,9 +11,9 @@ import {
   hasListener,
   PASSWORD,
   Rig,
-} from '../../../support/sources/postgres/operating/rig.js'
-import { followed, idsOf } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
+} from '../../../support/sources/postgres/operating/rig.ts'
+import { followed, idsOf } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -3,13 +3,13 @@
 import { postgresSchema } from 'millrace/postgres'
 import type { Client } from 'pg'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { expectStats } from '../../../support/queues.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { followed } from '../../../support/traffic.js'
-import { until } from '../../../support/wait.js'
+import { expectStats } from '../../../support/queues.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { changed, expectToWork, inTransactionOf, Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { followed } from '../../../support/traffic.ts'
+import { until } from '../../../support/wait.ts'
 
 ignoreStalls()
 

@@ -3,16 +3,16 @@
 import { readFileSync } from 'node:fs'
 import { postgresBackend } from 'millrace/postgres'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
 import {
   expectRefusal,
   expectToWork,
   hasListener,
   PASSWORD,
   Rig,
-} from '../../../support/sources/postgres/operating/rig.js'
-import { until } from '../../../support/wait.js'
+} from '../../../support/sources/postgres/operating/rig.ts'
+import { until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -1,14 +1,14 @@
 /** A process that also works the queue, while its own call waits for the lock. */
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
-import { range } from '../../../../conformance/wait.js'
-import { Session } from '../../../../src/sources/postgres/connection/session.js'
-import { Executor } from '../../../../src/sources/postgres/operations/executor.js'
-import { withoutPoll } from '../../../support/rig.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { peeked, Stage } from '../../../support/sources/postgres/posts/stage.js'
-import { gate, tick, until } from '../../../support/wait.js'
+import { range } from '../../../../conformance/wait.ts'
+import { Session } from '../../../../src/sources/postgres/connection/session.ts'
+import { Executor } from '../../../../src/sources/postgres/operations/executor.ts'
+import { withoutPoll } from '../../../support/rig.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { peeked, Stage } from '../../../support/sources/postgres/posts/stage.ts'
+import { gate, tick, until } from '../../../support/wait.ts'
 
 ignorePostgresStalls()
 

@@ -1,11 +1,11 @@
 /** An enqueue that finds the lock of its queue busy. */
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import { MAX_POSTED_MESSAGES, MAX_POSTS } from '../../../../src/sources/postgres/sql/posts.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { peeked, Stage } from '../../../support/sources/postgres/posts/stage.js'
-import { idsOf } from '../../../support/traffic.js'
+import { MAX_POSTED_MESSAGES, MAX_POSTS } from '../../../../src/sources/postgres/sql/posts.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { peeked, Stage } from '../../../support/sources/postgres/posts/stage.ts'
+import { idsOf } from '../../../support/traffic.ts'
 
 ignorePostgresStalls()
 

@@ -1,13 +1,13 @@
 /** A post runs beside the call that has the lock. Each test stops one of the two at the worst instant. */
 import { BackendUnavailableError, QueueFullError } from 'millrace'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { Session } from '../../../../src/sources/postgres/connection/session.js'
-import { startPostgres } from '../../../support/servers/postgres/server.js'
-import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.js'
-import { Rig } from '../../../support/sources/postgres/operating/rig.js'
-import { Stage } from '../../../support/sources/postgres/posts/stage.js'
-import { gate, until } from '../../../support/wait.js'
-import { idleMember, nextWaits } from '../fleet/member.js'
+import { Session } from '../../../../src/sources/postgres/connection/session.ts'
+import { startPostgres } from '../../../support/servers/postgres/server.ts'
+import { ignorePostgresStalls } from '../../../support/servers/postgres/stalls.ts'
+import { Rig } from '../../../support/sources/postgres/operating/rig.ts'
+import { Stage } from '../../../support/sources/postgres/posts/stage.ts'
+import { gate, until } from '../../../support/wait.ts'
+import { idleMember, nextWaits } from '../fleet/member.ts'
 
 ignorePostgresStalls()
 

@@ -1,8 +1,8 @@
 /** `limited.ts URL`: finishes each message when the test has counted its claim. */
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { work } from '../../../support/worker.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { work } from '../../../support/worker.ts'
 
 keepSteadyTime()
 

@@ -1,8 +1,8 @@
 /** `worker.ts URL` */
 import { Queue } from 'millrace'
 import { redisBackend } from 'millrace/redis'
-import { keepSteadyTime } from '../../../support/steady-time.js'
-import { work } from '../../../support/worker.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
+import { work } from '../../../support/worker.ts'
 
 keepSteadyTime()
 

@@ -4,9 +4,9 @@ import { Cluster as Cluster5, Redis as Redis5 } from 'ioredis5'
 import { BackendError, BackendUnavailableError } from 'millrace'
 import type { RedisTarget } from 'millrace/redis'
 import { describe, expect, it } from 'vitest'
-import { asBackendError } from '../../../../src/sources/redis/errors.js'
-import { backendOn, Client, failureOf, freshServer } from '../../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
+import { asBackendError } from '../../../../src/sources/redis/errors.ts'
+import { backendOn, Client, failureOf, freshServer } from '../../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
 
 ignoreStalls()
 

@@ -1,13 +1,13 @@
 /** One member is frozen, or the link is slow. The rest goes on. */
 import { Cluster } from 'ioredis'
 import { describe, it } from 'vitest'
-import { startCluster } from '../../../support/servers/redis-cluster.js'
-import { beginFailover, holdBack, startSentinel } from '../../../support/servers/redis-sentinel.js'
-import type { RedisServer } from '../../../support/servers/redis-server.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { Rig } from '../../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { underLoad } from './load.real-time.js'
+import { startCluster } from '../../../support/servers/redis-cluster.ts'
+import { beginFailover, holdBack, startSentinel } from '../../../support/servers/redis-sentinel.ts'
+import type { RedisServer } from '../../../support/servers/redis-server.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { Rig } from '../../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { underLoad } from './load.real-time.ts'
 
 ignoreStalls()
 

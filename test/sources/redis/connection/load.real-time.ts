@@ -1,7 +1,7 @@
 import { consume, type Delivery, type Queue } from 'millrace'
-import { pause } from '../../../support/real-time.js'
-import { Effects } from '../../../support/rig.js'
-import { until } from '../../../support/wait.js'
+import { pause } from '../../../support/real-time.ts'
+import { Effects } from '../../../support/rig.ts'
+import { until } from '../../../support/wait.ts'
 
 /** Keeps four producers and a consumer at work on a queue, and counts the messages. */
 export function underLoad(queue: Queue<string>) {

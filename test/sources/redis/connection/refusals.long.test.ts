@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { Redis } from 'ioredis'
 import { BackendUnavailableError, consume } from 'millrace'
 import { describe, expect, it } from 'vitest'
-import { eventsOf } from '../../../support/events.js'
-import { type RedisServer, startRedis } from '../../../support/servers/redis-server.js'
-import { backendOn, Client, failureOf, freshServer, inspect } from '../../../support/sources/redis/harness.js'
-import { Rig } from '../../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { until } from '../../../support/wait.js'
+import { eventsOf } from '../../../support/events.ts'
+import { type RedisServer, startRedis } from '../../../support/servers/redis-server.ts'
+import { backendOn, Client, failureOf, freshServer, inspect } from '../../../support/sources/redis/harness.ts'
+import { Rig } from '../../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { until } from '../../../support/wait.ts'
 
 ignoreStalls()
 

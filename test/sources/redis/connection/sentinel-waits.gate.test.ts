@@ -1,15 +1,15 @@
 /** How long requests wait for a sentinel. The servers are real, and the test moves the clock. */
 import { BackendUnavailableError } from 'millrace'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
-import type { HandClock } from '../../../support/hand-clock.js'
-import type { Tap } from '../../../support/servers/proxied-connection.js'
-import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.js'
-import type { RedisServer } from '../../../support/servers/redis-server.js'
-import { RespExchange } from '../../../support/servers/resp-exchange.js'
-import { startTcpProxy } from '../../../support/servers/tcp-proxy.js'
-import { backendByHand, Client, settledAfter, watched } from '../../../support/sources/redis/harness.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { tick, until } from '../../../support/wait.js'
+import type { HandClock } from '../../../support/hand-clock.ts'
+import type { Tap } from '../../../support/servers/proxied-connection.ts'
+import { beginFailover, startSentinel } from '../../../support/servers/redis-sentinel.ts'
+import type { RedisServer } from '../../../support/servers/redis-server.ts'
+import { RespExchange } from '../../../support/servers/resp-exchange.ts'
+import { startTcpProxy } from '../../../support/servers/tcp-proxy.ts'
+import { backendByHand, Client, settledAfter, watched } from '../../../support/sources/redis/harness.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { tick, until } from '../../../support/wait.ts'
 
 ignoreStalls()
 

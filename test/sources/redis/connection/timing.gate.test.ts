@@ -1,8 +1,8 @@
 /** The time limits and pauses of the connections. The server is real, and the test moves the clock. */
 import { firstValueFrom } from 'rxjs'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { named, startProxy } from '../../../support/servers/proxy.js'
-import { startRedis } from '../../../support/servers/redis-server.js'
+import { named, startProxy } from '../../../support/servers/proxy.ts'
+import { startRedis } from '../../../support/servers/redis-server.ts'
 import {
   backendByHand,
   backendOn,
@@ -11,10 +11,10 @@ import {
   queueOn,
   settledAfter,
   watched,
-} from '../../../support/sources/redis/harness.js'
-import { isScript } from '../../../support/sources/redis/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { tick, until } from '../../../support/wait.js'
+} from '../../../support/sources/redis/harness.ts'
+import { isScript } from '../../../support/sources/redis/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { tick, until } from '../../../support/wait.ts'
 
 const server = await startRedis()
 afterAll(() => server.stop())

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs'
 import { consume, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { mergeMap, pipe, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

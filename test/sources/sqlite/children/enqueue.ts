@@ -1,7 +1,7 @@
 /** Enqueues messages, alone and in batches, and reports the confirmed ones. */
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Queue, type QueueOptions } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { runCommand } from '../../../../src/cli/program.js'
+import { runCommand } from '../../../../src/cli/program.ts'
 
 export type RemediesReport = Readonly<Record<string, unknown>>
 

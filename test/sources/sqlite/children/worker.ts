@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
-import { keepSteadyTime } from '../../../support/steady-time.js'
+import { keepSteadyTime } from '../../../support/steady-time.ts'
 
 keepSteadyTime()
 

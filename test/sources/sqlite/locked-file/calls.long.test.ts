@@ -1,7 +1,7 @@
 /** Each public call waits for a locked file. After `busyTimeoutMs` it fails, and never answers as if the store were empty. */
 import { BackendUnavailableError, SettlementUnknownError } from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readSnapshot } from '../../../support/releases/surface/entries.js'
+import { readSnapshot } from '../../../support/releases/surface/entries.ts'
 import {
   BUSY_TIMEOUT_MS,
   copyOf,
@@ -13,10 +13,10 @@ import {
   pass,
   passUntilEnd,
   watch,
-} from '../../../support/sources/sqlite/locked-file/shop.js'
-import { backendOn } from '../../../support/sources/sqlite/rig.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { CONSUMERS, REQUESTS, SETTLEMENTS } from './calls.js'
+} from '../../../support/sources/sqlite/locked-file/shop.ts'
+import { backendOn } from '../../../support/sources/sqlite/rig.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { CONSUMERS, REQUESTS, SETTLEMENTS } from './calls.ts'
 
 ignoreStalls()
 

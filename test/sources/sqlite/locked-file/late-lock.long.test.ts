@@ -1,8 +1,8 @@
 /** A writer locks the file in the middle of a command: before its first transaction, before its second, and so on. */
 import { expect, it } from 'vitest'
-import { copyOf, fillShop, inHeldTime, LOCKED } from '../../../support/sources/sqlite/locked-file/shop.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { LINES, runAndLock } from './verbs.js'
+import { copyOf, fillShop, inHeldTime, LOCKED } from '../../../support/sources/sqlite/locked-file/shop.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { LINES, runAndLock } from './verbs.ts'
 
 ignoreStalls()
 

@@ -1,8 +1,8 @@
 /** The last connection to close locks the whole file for a moment. So does each command, and each short script. */
 import { expect, it } from 'vitest'
-import { bundleCommand, start } from '../../../support/cli/running.js'
-import { scaled } from '../../../support/scale.js'
-import { fillShop } from '../../../support/sources/sqlite/locked-file/shop.js'
+import { bundleCommand, start } from '../../../support/cli/running.ts'
+import { scaled } from '../../../support/scale.ts'
+import { fillShop } from '../../../support/sources/sqlite/locked-file/shop.ts'
 
 const { millrace } = await bundleCommand()
 

@@ -1,6 +1,6 @@
 /** Each verb of the command waits for a locked file. After `busyTimeoutMs` it fails, and never prints an empty store. */
 import { expect, it } from 'vitest'
-import { programFor } from '../../../../src/cli/program.js'
+import { programFor } from '../../../../src/cli/program.ts'
 import {
   BUSY_TIMEOUT_MS,
   copyOf,
@@ -11,9 +11,9 @@ import {
   pass,
   passUntilEnd,
   watch,
-} from '../../../support/sources/sqlite/locked-file/shop.js'
-import { ignoreStalls } from '../../../support/steady-clock.js'
-import { LINES, runAndLock, runLine } from './verbs.js'
+} from '../../../support/sources/sqlite/locked-file/shop.ts'
+import { ignoreStalls } from '../../../support/steady-clock.ts'
+import { LINES, runAndLock, runLine } from './verbs.ts'
 
 ignoreStalls()
 

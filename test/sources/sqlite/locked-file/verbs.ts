@@ -4,10 +4,10 @@ import { get } from 'node:http'
 import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { vi } from 'vitest'
-import { GroupCommit } from '../../../../src/sources/sqlite/group-commit.js'
-import { millrace } from '../../../support/cli/in-process.js'
-import { LOCKS, pass, watch } from '../../../support/sources/sqlite/locked-file/shop.js'
-import { tick } from '../../../support/wait.js'
+import { GroupCommit } from '../../../../src/sources/sqlite/group-commit.ts'
+import { millrace } from '../../../support/cli/in-process.ts'
+import { LOCKS, pass, watch } from '../../../support/sources/sqlite/locked-file/shop.ts'
+import { tick } from '../../../support/wait.ts'
 
 /** The URL of the store follows the verb. */
 export const LINES = [

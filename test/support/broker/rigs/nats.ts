@@ -1,8 +1,8 @@
 import { jetStream } from 'millrace/broker'
 import { clients } from '../../clients/index.js'
-import { startNats, startNatsCluster } from '../../servers/nats.js'
-import { until } from '../../wait.js'
-import type { Rig, RigQueue } from './rig.js'
+import { startNats, startNatsCluster } from '../../servers/nats.ts'
+import { until } from '../../wait.ts'
+import type { Rig, RigQueue } from './rig.ts'
 
 type Connection = Awaited<ReturnType<typeof clients.connectNats>>
 /** Spelled out, because `npm test` checks the types without the client. */

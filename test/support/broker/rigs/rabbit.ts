@@ -2,9 +2,9 @@ import { randomUUID } from 'node:crypto'
 import { type RabbitMqOptions, rabbitMq } from 'millrace/broker'
 import { RABBITMQ, RABBITMQ_4 } from '../../../../scripts/programs.js'
 import { clients } from '../../clients/index.js'
-import { startRabbitMq } from '../../servers/rabbit-mq.js'
-import { gate } from '../../wait.js'
-import type { Rig, RigQueue } from './rig.js'
+import { startRabbitMq } from '../../servers/rabbit-mq.ts'
+import { gate } from '../../wait.ts'
+import type { Rig, RigQueue } from './rig.ts'
 
 export const rabbitRig: Rig = {
   name: 'RabbitMQ',

@@ -1,6 +1,6 @@
 /** The calls that the tests and the bench make on each broker. */
 import type { Broker } from 'millrace/broker'
-import type { BrokerServer } from '../../servers/brokers.js'
+import type { BrokerServer } from '../../servers/brokers.ts'
 
 export interface Rig {
   readonly name: string

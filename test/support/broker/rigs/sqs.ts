@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { sqs } from 'millrace/broker'
 import { clients } from '../../clients/index.js'
-import { startFauxqs, startMoto } from '../../servers/sqs.js'
-import { gate } from '../../wait.js'
-import type { Rig, RigQueue } from './rig.js'
+import { startFauxqs, startMoto } from '../../servers/sqs.ts'
+import { gate } from '../../wait.ts'
+import type { Rig, RigQueue } from './rig.ts'
 
 type Client = InstanceType<typeof clients.SQS>
 

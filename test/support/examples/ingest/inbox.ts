@@ -1,8 +1,8 @@
 /** The documents of the ingest, in a store or on NATS. The test and its child open them in the same way. */
 import { type Delivery, type Flow, Queue } from 'millrace'
 import { brokerSource } from 'millrace/broker'
-import type { Document } from '../../../../examples/ingest/pipeline.js'
-import { backendOf, type Target } from '../../campaign-target.js'
+import type { Document } from '../../../../examples/ingest/pipeline.ts'
+import { backendOf, type Target } from '../../campaign-target.ts'
 
 export interface Address {
   readonly server: Target | { readonly kind: 'nats'; readonly port: number }
@@ -22,7 +22,7 @@ export interface Inbox {
 
 export async function openInbox({ server, name, leaseMs }: Address): Promise<Inbox> {
   if (server.kind === 'nats') {
-    const { openNats } = await import('../../broker/rigs/nats.js')
+    const { openNats } = await import('../../broker/rigs/nats.ts')
     const { broker, send, left, close } = await openNats(server.port, name, leaseMs)
     return {
       source: () => brokerSource<Document>(name, broker, { leaseMs }),

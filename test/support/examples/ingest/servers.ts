@@ -1,8 +1,8 @@
 /** Starts each server from which the ingest reads. */
-import { startNats } from '../../servers/nats.js'
-import { startPostgres } from '../../servers/postgres/server.js'
-import { startRedis } from '../../servers/redis-server.js'
-import type { Address } from './inbox.js'
+import { startNats } from '../../servers/nats.ts'
+import { startPostgres } from '../../servers/postgres/server.ts'
+import { startRedis } from '../../servers/redis-server.ts'
+import type { Address } from './inbox.ts'
 
 export interface Started {
   readonly server: Address['server']

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild'
 import * as millrace from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import * as rx from 'rxjs'
-import { blocksOf } from '../document-code.js'
+import { blocksOf } from '../document-code.ts'
 
 const DOCS = new URL('../../../../docs/', import.meta.url)
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor

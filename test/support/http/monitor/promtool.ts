@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ALERTS, pathOf, SCALING } from './prometheus-files.js'
+import { ALERTS, pathOf, SCALING } from './prometheus-files.ts'
 
 /** Returns the firing alerts, and the wanted workers and lanes, at the last of these scrapes. */
 export function evaluateRules(

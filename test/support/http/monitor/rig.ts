@@ -4,12 +4,12 @@ import { memoryBackend } from 'millrace/memory'
 import { faultyBackend } from 'millrace/testing'
 import { type SchedulerLike, VirtualTimeScheduler } from 'rxjs'
 import { onTestFinished } from 'vitest'
-import type { Claim, NewMessage, SharedSettings } from '../../../../src/contract/driver/driver.js'
-import type { QueueSummary } from '../../../../src/http/dashboard/answers.js'
-import { Monitor } from '../../../../src/http/dashboard/monitor/monitor.js'
-import { DriverClient } from '../../driver-client.js'
-import { message } from '../../sources/memory/harness.js'
-import { tick } from '../../wait.js'
+import type { Claim, NewMessage, SharedSettings } from '../../../../src/contract/driver/driver.ts'
+import type { QueueSummary } from '../../../../src/http/dashboard/answers.ts'
+import { Monitor } from '../../../../src/http/dashboard/monitor/monitor.ts'
+import { DriverClient } from '../../driver-client.ts'
+import { message } from '../../sources/memory/harness.ts'
+import { tick } from '../../wait.ts'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 3_600_000

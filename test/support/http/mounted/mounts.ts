@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { type DashboardOptions, dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { onTestFinished } from 'vitest'
-import { NEVER_MS } from '../client.js'
+import { NEVER_MS } from '../client.ts'
 
 export function opened(options: Partial<DashboardOptions> = {}) {
   const { backend = memoryBackend() } = options

@@ -6,9 +6,9 @@ import { type Backend, consume, type Queue } from 'millrace'
 import { type DashboardOptions, dashboard } from 'millrace/http'
 import { faultyBackend } from 'millrace/testing'
 import { onTestFinished, vi } from 'vitest'
-import type { DeadSelection, DeadStep } from '../../../../src/http/dashboard/answers.js'
-import { Scan } from '../../../../src/steering/scan.js'
-import { backendOf } from '../backends.js'
+import type { DeadSelection, DeadStep } from '../../../../src/http/dashboard/answers.ts'
+import { Scan } from '../../../../src/steering/scan.ts'
+import { backendOf } from '../backends.ts'
 
 export const LOCAL_STORES = ['memory', 'sqlite']
 

@@ -1,9 +1,9 @@
 /** The scenes of the history, of workflows and of schedules, which etcd lacks. */
 import { type Backend, RetryAfter } from 'millrace'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import { workOn } from '../../diagnosis/shop.js'
-import { until } from '../../wait.js'
-import { type Ask, fail, HOUR_MS, hang, MESSAGE, queueOf, type Scene, worker } from './scene.js'
+import { workOn } from '../../diagnosis/shop.ts'
+import { until } from '../../wait.ts'
+import { type Ask, fail, HOUR_MS, hang, MESSAGE, queueOf, type Scene, worker } from './scene.ts'
 
 /** Each run fails at each try. */
 async function failedRuns(backend: Backend, ids: string) {

@@ -1,7 +1,7 @@
 /** The scenes that each store can play. */
 import { type Backend, deadLetter, mergeMap, Queue, run } from 'millrace'
-import { until } from '../../wait.js'
-import { type Ask, fail, HOUR_MS, hang, MESSAGE, queueOf, type Scene, untilEnd, worker } from './scene.js'
+import { until } from '../../wait.ts'
+import { type Ask, fail, HOUR_MS, hang, MESSAGE, queueOf, type Scene, untilEnd, worker } from './scene.ts'
 
 const messageOf = async (ask: Ask, queue = 'pay', id = 'a') => (await ask(`/queues/${queue}/message?id=${id}`)).message
 

@@ -6,8 +6,8 @@
  */
 import { type Backend, consume, Queue } from 'millrace'
 import { onTestFinished } from 'vitest'
-import type { operatorOf } from '../../http/routes/operator.js'
-import { until } from '../../wait.js'
+import type { operatorOf } from '../../http/routes/operator.ts'
+import { until } from '../../wait.ts'
 
 export const HOUR_MS = 3_600_000
 export const MESSAGE = 'queues/pay/messages/a'

@@ -1,5 +1,5 @@
 import { deadLetter, drain, mergeMap, pipe, type Queue } from 'millrace'
-import { quiet } from '../../pipelines.js'
+import { quiet } from '../../pipelines.ts'
 
 /** Lets each ready message fail, and moves it to another queue. */
 export async function failAll(

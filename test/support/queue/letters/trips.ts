@@ -1,7 +1,7 @@
 /** Draws the round trip of a dead letter: a message, two queues, a way out and a way back. */
 import * as fc from 'fast-check'
 import { bytes, json } from 'millrace'
-import { codecsOfFiles, codecsOfValues, FILES } from './codecs.js'
+import { codecsOfFiles, codecsOfValues, FILES } from './codecs.ts'
 
 export function schemaOf(change) {
   const validate = (order) =>

@@ -14,10 +14,10 @@ import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
 import { afterAll, onTestFinished } from 'vitest'
 import { POSTGRES, pathOf } from '../../../../scripts/programs.js'
-import { startEtcd } from '../../servers/etcd-server.js'
-import { type PostgresServer, startPostgres } from '../../servers/postgres/server.js'
-import { startRedis } from '../../servers/redis-server.js'
-import { readDump } from './dumps.js'
+import { startEtcd } from '../../servers/etcd-server.ts'
+import { type PostgresServer, startPostgres } from '../../servers/postgres/server.ts'
+import { startRedis } from '../../servers/redis-server.ts'
+import { readDump } from './dumps.ts'
 
 /** The backends that all releases have. */
 export const KINDS = ['sqlite', 'redis', 'etcd'] as const

@@ -6,7 +6,7 @@ import { rename, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { unprivileged } from './unprivileged.js'
+import { unprivileged } from './unprivileged.ts'
 
 const CACHE = fileURLToPath(new URL('../../../../node_modules/.cache/postgres', import.meta.url))
 const INITDB = ['--username=postgres', '--auth=trust', '--no-sync', '--no-locale', '--encoding=UTF8']

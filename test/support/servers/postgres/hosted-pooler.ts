@@ -1,5 +1,5 @@
 /** Stands in for the poolers of Supabase and Neon, which report each failure of their own as `FATAL XX000`. It pools nothing. */
-import { startTcpProxy, type TcpProxy } from '../tcp-proxy.js'
+import { startTcpProxy, type TcpProxy } from '../tcp-proxy.ts'
 
 /** Only the request for a login has this text. */
 export const LOGIN = /client_encoding/

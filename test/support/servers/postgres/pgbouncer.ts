@@ -1,11 +1,11 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PGBOUNCER, pathOf } from '../../../../scripts/programs.js'
-import { until } from '../../wait.js'
-import { reservePort } from '../free-ports.js'
-import { type GuardedProcess, spawnGuarded } from '../guarded-process.js'
-import type { PostgresServer } from './server.js'
-import { handOver, unprivileged, unprivilegedFolder } from './unprivileged.js'
+import { until } from '../../wait.ts'
+import { reservePort } from '../free-ports.ts'
+import { type GuardedProcess, spawnGuarded } from '../guarded-process.ts'
+import type { PostgresServer } from './server.ts'
+import { handOver, unprivileged, unprivilegedFolder } from './unprivileged.ts'
 
 export interface PgBouncer {
   readonly url: string

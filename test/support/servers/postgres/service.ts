@@ -1,7 +1,7 @@
 /** PostgreSQL as a hosted service runs it: one address, which leads to another server after a failover. */
-import { until } from '../../wait.js'
-import { startTcpProxy } from '../tcp-proxy.js'
-import { type PostgresServer, startPostgres } from './server.js'
+import { until } from '../../wait.ts'
+import { startTcpProxy } from '../tcp-proxy.ts'
+import { type PostgresServer, startPostgres } from './server.ts'
 
 export interface PostgresService {
   readonly port: number

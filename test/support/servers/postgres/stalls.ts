@@ -1,7 +1,7 @@
 /** Keeps a stall of the machine from ending a call to PostgreSQL. */
 import { afterAll, beforeAll } from 'vitest'
-import { Session } from '../../../../src/sources/postgres/connection/session.js'
-import { ignoreStalls } from '../../steady-clock.js'
+import { Session } from '../../../../src/sources/postgres/connection/session.ts'
+import { ignoreStalls } from '../../steady-clock.ts'
 
 const LIMITS_OF_SILENCE = /(SET LOCAL (?:idle_in_transaction_session_timeout|tcp_user_timeout) =) \d+/g
 

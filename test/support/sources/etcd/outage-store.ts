@@ -1,10 +1,10 @@
 /** etcd, as the outage suite sees it. */
 import { etcdBackend } from 'millrace/etcd'
 import { expect, vi } from 'vitest'
-import { Member } from '../../../../src/sources/etcd/client/member.js'
-import { type EtcdServer, startEtcd } from '../../servers/etcd-server.js'
-import type { Store } from '../../store-outages/store.js'
-import { leaseStates, urlOf } from './rig.js'
+import { Member } from '../../../../src/sources/etcd/client/member.ts'
+import { type EtcdServer, startEtcd } from '../../servers/etcd-server.ts'
+import type { Store } from '../../store-outages/store.ts'
+import { leaseStates, urlOf } from './rig.ts'
 
 export const ETCD: Store<EtcdServer> = {
   start: () => startEtcd(),

@@ -1,10 +1,10 @@
 import type { Backend, Queue, QueueOptions, SourceEvent } from 'millrace'
 import type { EtcdOptions } from 'millrace/etcd'
 import { afterAll, onTestFinished } from 'vitest'
-import { DriverClient } from '../../driver-client.js'
-import { QueueRig } from '../../rig.js'
-import { type EtcdProxy, ofMethod, type SeenCall } from '../../servers/etcd-proxy.js'
-import { type EtcdServer, startEtcd } from '../../servers/etcd-server.js'
+import { DriverClient } from '../../driver-client.ts'
+import { QueueRig } from '../../rig.ts'
+import { type EtcdProxy, ofMethod, type SeenCall } from '../../servers/etcd-proxy.ts'
+import { type EtcdServer, startEtcd } from '../../servers/etcd-server.ts'
 import {
   isLost,
   keysAnswered,
@@ -13,9 +13,9 @@ import {
   type TxnAsked,
   txnAnswered,
   txnAsked,
-} from '../../servers/etcd-wire.js'
-import { ignoreStalls } from '../../steady-clock.js'
-import { steadyBackend } from './steady-backend.js'
+} from '../../servers/etcd-wire.ts'
+import { ignoreStalls } from '../../steady-clock.ts'
+import { steadyBackend } from './steady-backend.ts'
 
 /** Starts a server for the tests of one file, and a rig that cleans up after each test. */
 export async function startRig(): Promise<{ readonly server: EtcdServer; readonly rig: Rig }> {

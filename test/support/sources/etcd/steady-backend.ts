@@ -1,8 +1,8 @@
 import type { Backend } from 'millrace'
 import type { EtcdOptions } from 'millrace/etcd'
-import { REAL_CLOCK } from '../../../../src/contract/runtime/clock.js'
-import { EtcdBackend } from '../../../../src/sources/etcd/backend.js'
-import { clientFactory, firstAddressOf } from '../../../../src/sources/etcd/target.js'
+import { REAL_CLOCK } from '../../../../src/contract/runtime/clock.ts'
+import { EtcdBackend } from '../../../../src/sources/etcd/backend.ts'
+import { clientFactory, firstAddressOf } from '../../../../src/sources/etcd/target.ts'
 
 /**
  * As `etcdBackend`, but its close keeps steady time too. With the real clock itself, a close bounds its waits by native timers.

@@ -10,8 +10,8 @@ import type {
   SettleCommand,
   SettleResult,
   SettleState,
-} from '../../../../src/contract/driver/driver.js'
-import { memoryBackend } from '../../../../src/sources/memory/index.js'
+} from '../../../../src/contract/driver/driver.ts'
+import { memoryBackend } from '../../../../src/sources/memory/index.ts'
 
 /** A clock that only the test advances. */
 export class HandClock {

@@ -1,11 +1,11 @@
 /** Keeps queues at work while a test takes their servers away. */
 import { type Backend, type Delivery, mergeMap, pipe, type Queue, run } from 'millrace'
-import { eventsOf } from '../../events.js'
-import { pause } from '../../real-time.js'
-import { Effects } from '../../rig.js'
-import type { RedisCluster } from '../../servers/redis-cluster.js'
-import { enqueueOnce } from '../../traffic.real-time.js'
-import type { Rig } from './rig.js'
+import { eventsOf } from '../../events.ts'
+import { pause } from '../../real-time.ts'
+import { Effects } from '../../rig.ts'
+import type { RedisCluster } from '../../servers/redis-cluster.ts'
+import { enqueueOnce } from '../../traffic.real-time.ts'
+import type { Rig } from './rig.ts'
 
 /** Enqueues one message after the other until the test calls `end`. Records the confirmed ids. */
 export function producing(

@@ -3,12 +3,12 @@ import { type Backend, type ConsumeOptions, merge, mergeMap, pipe, type Queue, t
 import type { RedisTarget } from 'millrace/redis'
 import { BehaviorSubject, tap } from 'rxjs'
 import { expect, it, onTestFinished } from 'vitest'
-import type { ClaimReply, Hint } from '../../../../src/contract/driver/driver.js'
-import { DriverClient } from '../../driver-client.js'
-import { withoutPoll } from '../../rig.js'
-import type { RedisServer } from '../../servers/redis-server.js'
-import { gate, tick, until } from '../../wait.js'
-import { backendOn, queueOn } from './harness.js'
+import type { ClaimReply, Hint } from '../../../../src/contract/driver/driver.ts'
+import { DriverClient } from '../../driver-client.ts'
+import { withoutPoll } from '../../rig.ts'
+import type { RedisServer } from '../../servers/redis-server.ts'
+import { gate, tick, until } from '../../wait.ts'
+import { backendOn, queueOn } from './harness.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -1,10 +1,10 @@
 /** Redis, as the outage suite sees it. */
 import { redisBackend } from 'millrace/redis'
 import { expect } from 'vitest'
-import { type RedisServer, startRedis } from '../../servers/redis-server.js'
-import { countConnections, type Store } from '../../store-outages/store.js'
-import { connects } from '../../traffic.js'
-import { urlOf } from './rig.js'
+import { type RedisServer, startRedis } from '../../servers/redis-server.ts'
+import { countConnections, type Store } from '../../store-outages/store.ts'
+import { connects } from '../../traffic.ts'
+import { urlOf } from './rig.ts'
 
 const channelsOf = async (server: RedisServer) => (await server.command('PUBSUB', 'CHANNELS')) as string[]
 

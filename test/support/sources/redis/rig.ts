@@ -1,8 +1,8 @@
 import type { Backend } from 'millrace'
 import { type RedisBackendOptions, type RedisTarget, redisBackend } from 'millrace/redis'
-import { QueueRig } from '../../rig.js'
-import { nameOf, type RespCommand, RespExchange } from '../../servers/resp-exchange.js'
-import { startTcpProxy, type TcpProxy } from '../../servers/tcp-proxy.js'
+import { QueueRig } from '../../rig.ts'
+import { nameOf, type RespCommand, RespExchange } from '../../servers/resp-exchange.ts'
+import { startTcpProxy, type TcpProxy } from '../../servers/tcp-proxy.ts'
 
 const SCRIPTS = ['eval', 'evalsha']
 

@@ -5,10 +5,10 @@ import type BetterSqlite from 'better-sqlite3'
 import { type Backend, Queue, type QueueOptions } from 'millrace'
 import { type SqliteBackendOptions, type SqliteDatabase, sqliteBackend } from 'millrace/sqlite'
 import { expect, onTestFinished } from 'vitest'
-import type { Claim, NewMessage, SettleCommand, SettleState } from '../../../../src/contract/driver/driver.js'
-import { installedSqlite, isOpenDatabase, packageOf } from '../../../../src/sources/sqlite/database.js'
-import { DriverClient } from '../../driver-client.js'
-import { message } from '../memory/harness.js'
+import type { Claim, NewMessage, SettleCommand, SettleState } from '../../../../src/contract/driver/driver.ts'
+import { installedSqlite, isOpenDatabase, packageOf } from '../../../../src/sources/sqlite/database.ts'
+import { DriverClient } from '../../driver-client.ts'
+import { message } from '../memory/harness.ts'
 
 /** The package that the backend takes too. Two copies of SQLite in one process would not see each other's locks. */
 export const Database = installedSqlite() as unknown as typeof BetterSqlite

@@ -2,8 +2,8 @@
  * `backlog RUNS MS`: so many runs get a 500 for so long, in virtual time. The store lies in the same heap, so the worker's share is
  * what a deploy frees at the end of the outage.
  */
-import { all, inVirtualTime, range, wait } from '../../../../support/workflow/world.js'
-import { MINUTE, now, Service, serve, serverError } from '../shop.js'
+import { all, inVirtualTime, range, wait } from '../../../../support/workflow/world.ts'
+import { MINUTE, now, Service, serve, serverError } from '../shop.ts'
 
 const [runs = 0, downMs = 0] = process.argv.slice(2).map(Number)
 

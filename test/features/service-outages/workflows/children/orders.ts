@@ -1,6 +1,6 @@
 /** `orders STORE PORT`: a service with three workers. Its orders need the HTTP server at that port. It reports each wait. */
 import { Schedules, Task, Workflow } from 'millrace/workflow'
-import { backendAt } from './store.js'
+import { backendAt } from './store.ts'
 
 const [url = '', port] = process.argv.slice(2)
 const backend = backendAt(url)

@@ -2,10 +2,10 @@
 import { on } from 'node:events'
 import { runWorker } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { ingest } from '../../../../../examples/ingest/pipeline.js'
-import { SearchIndex } from '../../../../../examples/ingest/search-index.js'
-import { openInbox } from '../../../../support/examples/ingest/inbox.js'
-import { keepSteadyTime } from '../../../../support/steady-time.js'
+import { ingest } from '../../../../../examples/ingest/pipeline.ts'
+import { SearchIndex } from '../../../../../examples/ingest/search-index.ts'
+import { openInbox } from '../../../../support/examples/ingest/inbox.ts'
+import { keepSteadyTime } from '../../../../support/steady-time.ts'
 
 export type Order =
   { readonly type: 'start'; readonly drainMs: number; readonly graceMs: number } | { readonly type: 'stop' }

@@ -5,8 +5,8 @@
 import { randomUUID } from 'node:crypto'
 import * as core from 'millrace'
 import * as workflow from 'millrace/workflow'
-import { DriverClient } from '../../../../support/driver-client.js'
-import type { Kind } from '../../../../support/releases/stores/stores.js'
+import { DriverClient } from '../../../../support/driver-client.ts'
+import type { Kind } from '../../../../support/releases/stores/stores.ts'
 
 export type Library = typeof core & typeof workflow
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { KINDS, startStores } from '../../../../support/releases/stores/stores.js'
-import { ignoreStalls } from '../../../../support/steady-clock.js'
-import { leftoversOn } from './all.js'
-import { sideOf, TODAY } from './leftover.js'
+import { KINDS, startStores } from '../../../../support/releases/stores/stores.ts'
+import { ignoreStalls } from '../../../../support/steady-clock.ts'
+import { leftoversOn } from './all.ts'
+import { sideOf, TODAY } from './leftover.ts'
 
 ignoreStalls()
 

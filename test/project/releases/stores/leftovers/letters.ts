@@ -1,10 +1,10 @@
 /** The routed letters of releases that stored no name of the other queue, or no mark of the format. */
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
-import { codecsOfFiles, codecsOfValues, FILES } from '../../../../support/queue/letters/codecs.js'
-import { KINDS } from '../../../../support/releases/stores/stores.js'
+import { codecsOfFiles, codecsOfValues, FILES } from '../../../../support/queue/letters/codecs.ts'
+import { KINDS } from '../../../../support/releases/stores/stores.ts'
 import { CENTURY_MS } from '../../live/children/shop.js'
-import type { Leftover, Side } from './leftover.js'
+import type { Leftover, Side } from './leftover.ts'
 
 const OWN = { id: 'a', key: 'acme', priority: 3, headers: { trace: 't' } }
 

@@ -1,14 +1,14 @@
 /** The runs of releases that did not know a feature of their workflow. Stored runs replay these functions, so never change one. */
 import type { Run } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all } from '../../../../support/releases/stores/expectations.js'
-import { WORKFLOW_KINDS } from '../../../../support/releases/stores/stores.js'
-import { until } from '../../../../support/wait.js'
-import { World } from '../../../../support/workflow/world.js'
+import { all } from '../../../../support/releases/stores/expectations.ts'
+import { WORKFLOW_KINDS } from '../../../../support/releases/stores/stores.ts'
+import { until } from '../../../../support/wait.ts'
+import { World } from '../../../../support/workflow/world.ts'
 import { openBank } from '../../live/children/bank.js'
 import { ALL_ROWS, billing, shipping } from '../../live/children/retries.js'
 import { CENTURY_MS, openShop } from '../../live/children/shop.js'
-import type { Leftover, Side } from './leftover.js'
+import type { Leftover, Side } from './leftover.ts'
 
 const LONG = { leaseMs: 600_000, keepMs: CENTURY_MS }
 

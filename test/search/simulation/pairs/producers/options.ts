@@ -1,9 +1,9 @@
 /** One row for each option of an enqueue, a publish and a request: a value that users give, and what the reference promises for it. */
 import assert from 'node:assert/strict'
 import type { QueueOptions } from 'millrace'
-import { MINUTE, SECOND } from '../../units.js'
-import { assertNone } from '../meanings.js'
-import { type Call, type Facts, fulfilledOf, type Options, type OptionsOf, startOf, type Verb } from './facts.js'
+import { MINUTE, SECOND } from '../../units.ts'
+import { assertNone } from '../meanings.ts'
+import { type Call, type Facts, fulfilledOf, type Options, type OptionsOf, startOf, type Verb } from './facts.ts'
 
 /** The latencies of a play may move an instant by this much. */
 const SLACK_MS = 100

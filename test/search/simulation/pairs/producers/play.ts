@@ -3,16 +3,16 @@
  * The worker keeps its link, so it gets each message as soon as the store allows.
  */
 import { Queue, Topic } from 'millrace'
-import { Random } from '../../../../support/random.js'
-import { sleep } from '../../../workload/actor.js'
-import type { Violation } from '../../../workload/checker/check.js'
-import { Fleet } from '../../fleet/fleet.js'
-import type { Link } from '../../network.js'
-import { MINUTE, SECOND } from '../../units.js'
-import { world } from '../../world.js'
-import type { Arrival, Call, Facts, Options, Scene } from './facts.js'
-import type { Row } from './options.js'
-import { PATIENCE_MS, RULES } from './rules.js'
+import { Random } from '../../../../support/random.ts'
+import { sleep } from '../../../workload/actor.ts'
+import type { Violation } from '../../../workload/checker/check.ts'
+import { Fleet } from '../../fleet/fleet.ts'
+import type { Link } from '../../network.ts'
+import { MINUTE, SECOND } from '../../units.ts'
+import { world } from '../../world.ts'
+import type { Arrival, Call, Facts, Options, Scene } from './facts.ts'
+import type { Row } from './options.ts'
+import { PATIENCE_MS, RULES } from './rules.ts'
 
 /** A call without `waitForStoreMs` outlasts only the first. */
 export const OUTAGES_MS = [7 * SECOND, 30 * SECOND]

@@ -1,9 +1,9 @@
 /** The promises of each call of a producer in an outage of the store. A rule throws if it is broken. */
 import assert from 'node:assert/strict'
-import { SECOND } from '../../units.js'
-import { assertNone } from '../meanings.js'
-import { type Call, type Facts, fulfilledOf } from './facts.js'
-import type { Row } from './options.js'
+import { SECOND } from '../../units.ts'
+import { assertNone } from '../meanings.ts'
+import { type Call, type Facts, fulfilledOf } from './facts.ts'
+import type { Row } from './options.ts'
 
 export const PATIENCE_MS = 60 * SECOND
 const USUAL_PATIENCE_MS = 10 * SECOND

@@ -1,7 +1,7 @@
 /** Draws a service with one incident, and with some tenants that are down all the time. */
-import { Random } from '../../../../support/random.js'
-import { MINUTE, SECOND } from '../../units.js'
-import { capacityOf, type Load, type Trouble } from '../load.js'
+import { Random } from '../../../../support/random.ts'
+import { MINUTE, SECOND } from '../../units.ts'
+import { capacityOf, type Load, type Trouble } from '../load.ts'
 
 export const KINDS = ['none', 'outage', 'bad deploy', 'broken worker', 'overload', 'tenants'] as const
 export const [FROM_MS, UNTIL_MS] = [3 * MINUTE, 11 * MINUTE]

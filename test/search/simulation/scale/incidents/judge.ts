@@ -1,9 +1,9 @@
 /** Holds the findings, the alerts and the scaling rules against the incident that a play really has. It needs `promtool`. */
-import { metricsOf } from '../../../../../src/http/dashboard/monitor/metrics.js'
-import { evaluateRules } from '../../../../support/http/monitor/promtool.js'
-import { runBundled } from '../../simulator.js'
-import { drawIncident, type Incident, LOOK_MS, UNTIL_MS } from './draw-incident.js'
-import { type Evaluated, type Look, RULES } from './rules.js'
+import { metricsOf } from '../../../../../src/http/dashboard/monitor/metrics.ts'
+import { evaluateRules } from '../../../../support/http/monitor/promtool.ts'
+import { runBundled } from '../../simulator.ts'
+import { drawIncident, type Incident, LOOK_MS, UNTIL_MS } from './draw-incident.ts'
+import { type Evaluated, type Look, RULES } from './rules.ts'
 
 /** Fulfils with one line for each broken rule. */
 async function judgeIncident(incident: Incident): Promise<string[]> {

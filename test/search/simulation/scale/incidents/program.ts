@@ -1,10 +1,10 @@
 /** The program that `judge.ts` bundles and starts. It plays one incident, and prints what an operator has seen. */
-import '../../world.js'
-import { openQueueOf } from '../../../../../src/engine/store/open-queue.js'
-import { Monitor } from '../../../../../src/http/dashboard/monitor/monitor.js'
-import { Play, type Watcher } from '../play.js'
-import { LOOK_MS } from './draw-incident.js'
-import type { Look } from './rules.js'
+import '../../world.ts'
+import { openQueueOf } from '../../../../../src/engine/store/open-queue.ts'
+import { Monitor } from '../../../../../src/http/dashboard/monitor/monitor.ts'
+import { Play, type Watcher } from '../play.ts'
+import { LOOK_MS } from './draw-incident.ts'
+import type { Look } from './rules.ts'
 
 Error.stackTraceLimit = 0
 const looks: Look[] = []

@@ -1,9 +1,9 @@
 /** What `diagnose()`, the dashboard, the alerts and the scaling rules must say about an incident. */
 import type { Finding } from 'millrace'
-import type { Scrape } from '../../../../../src/http/dashboard/monitor/monitor.js'
-import { MINUTE } from '../../units.js'
-import { capacityOf } from '../load.js'
-import { FROM_MS, type Incident, UNTIL_MS } from './draw-incident.js'
+import type { Scrape } from '../../../../../src/http/dashboard/monitor/monitor.ts'
+import { MINUTE } from '../../units.ts'
+import { capacityOf } from '../load.ts'
+import { FROM_MS, type Incident, UNTIL_MS } from './draw-incident.ts'
 
 /** A finding may come and go so much later than its cause. */
 const LAG_MS = 2 * MINUTE

@@ -1,6 +1,6 @@
-import { readDump } from '../../../releases/stores/dumps.js'
-import type { PostgresServer } from '../../../servers/postgres/server.js'
-import type { Rig } from './rig.js'
+import { readDump } from '../../../releases/stores/dumps.ts'
+import type { PostgresServer } from '../../../servers/postgres/server.ts'
+import type { Rig } from './rig.ts'
 
 /** Gives the rig a schema that a release has made: 0.4.0 by default. Fulfils with the URL of a role that may use it, but not change it. */
 export async function withOldSchema(rig: Rig, server: PostgresServer, store = '55cebfad'): Promise<string> {

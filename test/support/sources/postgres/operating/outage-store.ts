@@ -1,10 +1,10 @@
 /** PostgreSQL, as the outage suite sees it. */
 import { postgresBackend } from 'millrace/postgres'
 import { expect } from 'vitest'
-import { type PostgresServer, postgresUrl, startPostgres } from '../../../servers/postgres/server.js'
-import { countConnections, type Store } from '../../../store-outages/store.js'
-import { connects } from '../../../traffic.js'
-import { hasListener } from './rig.js'
+import { type PostgresServer, postgresUrl, startPostgres } from '../../../servers/postgres/server.ts'
+import { countConnections, type Store } from '../../../store-outages/store.ts'
+import { connects } from '../../../traffic.ts'
+import { hasListener } from './rig.ts'
 
 export const POSTGRES: Store<PostgresServer> = {
   start: () => startPostgres({ settings: { max_connections: 300 } }),

@@ -1,8 +1,8 @@
 /** Holds the lock of a queue, and stops calls on the server at chosen instants. */
 import type { Queue } from 'millrace'
-import type { PostgresServer } from '../../../servers/postgres/server.js'
-import { until } from '../../../wait.js'
-import type { Rig } from '../operating/rig.js'
+import type { PostgresServer } from '../../../servers/postgres/server.ts'
+import { until } from '../../../wait.ts'
+import type { Rig } from '../operating/rig.ts'
 
 type Release = () => Promise<unknown>
 

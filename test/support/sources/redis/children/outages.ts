@@ -1,7 +1,7 @@
 /** A typical worker: it stops in order at SIGTERM, and otherwise ends by itself. */
 import { mergeMap, pipe, Queue, run } from 'millrace'
 import { redisBackend } from 'millrace/redis'
-import { keepSteadyTime } from '../../../steady-time.js'
+import { keepSteadyTime } from '../../../steady-time.ts'
 
 keepSteadyTime()
 

@@ -4,11 +4,11 @@ import { type Backend, Queue, Topic } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, vi } from 'vitest'
-import { askLimit } from '../../../../../src/diagnosis/shared-limit.js'
-import { failAll } from '../../../queue/letters/routing.js'
-import { holdingTime, skip } from '../../../steady-time.js'
-import { until } from '../../../wait.js'
-import { connect, Database, freshPath } from '../rig.js'
+import { askLimit } from '../../../../../src/diagnosis/shared-limit.ts'
+import { failAll } from '../../../queue/letters/routing.ts'
+import { holdingTime, skip } from '../../../steady-time.ts'
+import { until } from '../../../wait.ts'
+import { connect, Database, freshPath } from '../rig.ts'
 
 /** The default, which the command has too. */
 export const BUSY_TIMEOUT_MS = 5_000

@@ -20,13 +20,15 @@ type Jobs = Queue<typeof PAYLOAD>
 
 /** One server with the reminders. `operator` and `producer` have a connection each. */
 class Site {
+  readonly store: StoreName
+  readonly reminders: typeof REMINDERS
   #server: Started | undefined
   #queues: readonly [operator: Jobs, producer: Jobs] | undefined
 
-  constructor(
-    readonly store: StoreName,
-    readonly reminders = REMINDERS,
-  ) {}
+  constructor(store: StoreName, reminders = REMINDERS) {
+    this.store = store
+    this.reminders = reminders
+  }
 
   async queues(): Promise<readonly [operator: Jobs, producer: Jobs]> {
     if (this.#queues) return this.#queues

@@ -17,13 +17,12 @@ let sessions = 0
 
 /** A consumer without an engine. The engine would give up a claim a little before its lease ends. */
 class RawOwner {
+  private readonly driver: QueueDriver
   private readonly session: string
   private seq = 0
 
-  constructor(
-    private readonly driver: QueueDriver,
-    queue: string,
-  ) {
+  constructor(driver: QueueDriver, queue: string) {
+    this.driver = driver
     sessions += 1
     this.session = `raw-${sessions}-${queue}`
   }

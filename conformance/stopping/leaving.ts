@@ -52,12 +52,15 @@ export function subscriber(queue: Queue<number>, show: Show): Taker {
 
 /** How the messages of many interleavings ended. */
 class Tally {
+  private readonly settlesAlways: boolean
   enqueued = 0
   readonly acked = new Set<string>()
   /** How often a consumer received each message, but acked it too late. */
   readonly returned = new Map<string, number>()
 
-  constructor(private readonly settlesAlways: boolean) {}
+  constructor(settlesAlways: boolean) {
+    this.settlesAlways = settlesAlways
+  }
 
   readonly show: Show = async (delivery) => {
     if (this.settlesAlways) assert.equal(delivery.attempt, 1)

@@ -32,11 +32,13 @@ const HUNG_INVOICE = 'invoice-1003'
 const APPROVAL_CENTS = 100_000
 
 export class Shop {
+  readonly backend: Backend
   readonly ledger = new Ledger()
   readonly #stop = new AbortController()
   readonly #running: Promise<unknown>[] = []
 
-  constructor(readonly backend: Backend) {
+  constructor(backend: Backend) {
+    this.backend = backend
     // Each handler at work listens to it.
     setMaxListeners(0, this.#stop.signal)
   }

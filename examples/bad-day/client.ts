@@ -11,7 +11,11 @@ export interface Row {
 export class BadRow extends Error {}
 
 export class Client {
-  constructor(readonly url: string) {}
+  readonly url: string
+
+  constructor(url: string) {
+    this.url = url
+  }
 
   async embed(rows: readonly Row[], signal: AbortSignal): Promise<Row[]> {
     return JSON.parse(await this.#post('/embed', rows, signal))

@@ -11,12 +11,14 @@ interface Worker {
 }
 
 export class Fleet {
+  readonly program: URL | string
+  readonly args: readonly string[]
   #workers: Worker[] = []
 
-  constructor(
-    readonly program: URL | string,
-    readonly args: readonly string[],
-  ) {}
+  constructor(program: URL | string, args: readonly string[]) {
+    this.program = program
+    this.args = args
+  }
 
   /** Starts new workers. When they are ready, it stops the old ones. Until `patience` fulfils, it also waits for their first reports. */
   async deploy(patience?: Promise<unknown>): Promise<void> {

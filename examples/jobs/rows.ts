@@ -2,7 +2,10 @@
 import type { Database } from 'better-sqlite3'
 
 export class Rows {
-  constructor(readonly database: Database) {
+  readonly database: Database
+
+  constructor(database: Database) {
+    this.database = database
     database.exec('CREATE TABLE IF NOT EXISTS work (id INTEGER PRIMARY KEY, has_begun INTEGER, error TEXT)')
   }
 

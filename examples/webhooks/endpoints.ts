@@ -8,7 +8,11 @@ export interface Endpoint {
 }
 
 export class Endpoints {
-  constructor(readonly redis: Redis) {}
+  readonly redis: Redis
+
+  constructor(redis: Redis) {
+    this.redis = redis
+  }
 
   async find(name: string): Promise<Endpoint | undefined> {
     const stored = await this.redis.hget('endpoints', name)

@@ -11,12 +11,17 @@ const PINGS = 3
 const PING_TIMEOUT_MS = 5_000
 
 export class GiveUp {
-  constructor(
-    readonly hooks: Queue<string>,
-    readonly checks: Queue<string>,
-    readonly endpoints: Endpoints,
-    readonly afterMs: number,
-  ) {}
+  readonly hooks: Queue<string>
+  readonly checks: Queue<string>
+  readonly endpoints: Endpoints
+  readonly afterMs: number
+
+  constructor(hooks: Queue<string>, checks: Queue<string>, endpoints: Endpoints, afterMs: number) {
+    this.hooks = hooks
+    this.checks = checks
+    this.endpoints = endpoints
+    this.afterMs = afterMs
+  }
 
   /** Asks for one check of an endpoint in each period. If the enqueue fails, the next failure asks again. */
   onFailure({ key, outage }: Failure): void {

@@ -5,9 +5,12 @@ import type { FlowReport } from 'millrace'
 const HANGING_MS = 60_000
 
 export class Liveness {
+  readonly maxSilenceMs: number
   #aliveAt = performance.now()
 
-  constructor(readonly maxSilenceMs: number) {}
+  constructor(maxSilenceMs: number) {
+    this.maxSilenceMs = maxSilenceMs
+  }
 
   /** A worker also reports while it is idle, and while its store is down. */
   readonly onReport = ({ details = [] }: FlowReport): void => {

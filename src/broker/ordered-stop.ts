@@ -12,16 +12,18 @@ import type { Shelf } from './shelf.ts'
 const GATHER_MS = 1_000
 
 export class OrderedStop {
+  readonly shelf: Shelf
+  readonly clock: Clock
   /** The engine awaits these answers, and repeats a release that fails. */
   readonly #answers = new Map<Arrival, PromiseWithResolvers<unknown>>()
   #adaptersTurn = Promise.withResolvers<void>()
   #timer: Timer | undefined
   #outlastsDrain = false
 
-  constructor(
-    readonly shelf: Shelf,
-    readonly clock: Clock,
-  ) {}
+  constructor(shelf: Shelf, clock: Clock) {
+    this.shelf = shelf
+    this.clock = clock
+  }
 
   /** From now on the messages stay on the shelf after `GATHER_MS`, and only the engine gets its answers. */
   outlastDrains(): void {

@@ -35,6 +35,12 @@ type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand' | 'canSpare
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
 
 export class Receiver {
+  readonly name: string
+  readonly broker: Broker
+  readonly shelf: Shelf
+  readonly stop: OrderedStop | undefined
+  readonly clock: Clock
+  readonly warn: Warn
   readonly #ofAdapter: Set<AbortSignal>
   readonly #consumers = new Set<AbortSignal>()
   /** The receive of each consumer that has outlived its claim. */
@@ -44,14 +50,13 @@ export class Receiver {
     this.warn('MILLRACE_STALLED', `all unsettled messages lose a delivery and will run again, because ${reason}.`)
   #isIdle = false
 
-  constructor(
-    readonly name: string,
-    readonly broker: Broker,
-    readonly shelf: Shelf,
-    readonly stop: OrderedStop | undefined,
-    readonly clock: Clock,
-    readonly warn: Warn,
-  ) {
+  constructor(name: string, broker: Broker, shelf: Shelf, stop: OrderedStop | undefined, clock: Clock, warn: Warn) {
+    this.name = name
+    this.broker = broker
+    this.shelf = shelf
+    this.stop = stop
+    this.clock = clock
+    this.warn = warn
     this.#ofAdapter = consumersOf.get(broker) ?? new Set()
     consumersOf.set(broker, this.#ofAdapter)
   }

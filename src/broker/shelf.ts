@@ -25,6 +25,8 @@ interface Entry {
 }
 
 export class Shelf {
+  readonly clock: Clock
+  readonly mayGoBack: (arrival: Arrival) => boolean
   readonly cooldowns: KeyCooldowns
   readonly #load = new Load()
   readonly #entries = new Set<Entry>()
@@ -34,10 +36,9 @@ export class Shelf {
   /** False while cooldowns hold all due messages. Otherwise each claim would walk the backlog of a cooling key. */
   #mayHaveReady = false
 
-  constructor(
-    readonly clock: Clock,
-    readonly mayGoBack: (arrival: Arrival) => boolean,
-  ) {
+  constructor(clock: Clock, mayGoBack: (arrival: Arrival) => boolean) {
+    this.clock = clock
+    this.mayGoBack = mayGoBack
     this.cooldowns = new KeyCooldowns(clock, () => this.#onReady())
   }
 

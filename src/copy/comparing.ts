@@ -41,14 +41,17 @@ interface Survey {
 }
 
 export class Comparison {
+  readonly startedAt: number
+  readonly deadMs: number | null | undefined
+  readonly onPage: OnPage
   readonly #localStart = Date.now()
 
   /** `startedAt` is the later of the two stores' times. */
-  private constructor(
-    readonly startedAt: number,
-    readonly deadMs: number | null | undefined,
-    readonly onPage: OnPage,
-  ) {}
+  private constructor(startedAt: number, deadMs: number | null | undefined, onPage: OnPage) {
+    this.startedAt = startedAt
+    this.deadMs = deadMs
+    this.onPage = onPage
+  }
 
   static async of(from: Side, to: Side, onPage: OnPage): Promise<Comparison> {
     const [source, target] = await Promise.all([from.read(), to.read()])

@@ -30,13 +30,12 @@ export async function onSide<T>(backend: Backend, name: string, work: (side: Sid
 }
 
 export class Side {
+  readonly name: string
   readonly #driver: WholeDriver
 
   /** Throws `UnsupportedError` if the driver cannot copy. The backend closes the driver, unless `close` comes first. */
-  constructor(
-    backend: Backend,
-    readonly name: string,
-  ) {
+  constructor(backend: Backend, name: string) {
+    this.name = name
     this.#driver = openDriver(backend, name)
     const message = `a copy works between SQLite, PostgreSQL and Redis, and not with ${backend.name}`
     for (const verb of ['exportQueue', 'exportMessages', 'importMessages'] as const)

@@ -25,11 +25,14 @@ export interface Grouping {
 }
 
 export class ErrorGroups<Sample> {
+  readonly grouping: Grouping
   count = 0
   lastAt = 0
   readonly #groups = new Map<string, ErrorGroup<Sample>>()
 
-  constructor(readonly grouping: Grouping) {}
+  constructor(grouping: Grouping) {
+    this.grouping = grouping
+  }
 
   add(reason: string, at: number, sample: Sample): void {
     this.count += 1

@@ -6,10 +6,13 @@
 export const SMALL_BYTES = 16_384
 
 export class Budget {
+  readonly maxBytes: number
   readonly #shares = new Map<object, number>()
   #used = 0
 
-  constructor(readonly maxBytes: number) {}
+  constructor(maxBytes: number) {
+    this.maxBytes = maxBytes
+  }
 
   /** A holder that is alone always has room. Otherwise a message larger than the budget could never pass. */
   hasRoom(holder: object, bytes: number): boolean {

@@ -49,6 +49,10 @@ export function formatEvent(type: string, data: object): Buffer {
 }
 
 export class HttpCall {
+  readonly transport: Transport
+  /** Aborts when the client goes away, or the server closes. */
+  readonly signal: AbortSignal
+  readonly shared: Shared
   /** The warnings of the request's queue, once the server knows it. */
   warnings: Warnings | undefined
   /** The request is for an event stream. The path decides, because a request may fail before the server finds its route. */
@@ -57,12 +61,10 @@ export class HttpCall {
   /** Runs while the response is an event stream. */
   #heartbeat: NodeJS.Timeout | undefined
 
-  constructor(
-    readonly transport: Transport,
-    /** Aborts when the client goes away, or the server closes. */
-    readonly signal: AbortSignal,
-    readonly shared: Shared,
-  ) {
+  constructor(transport: Transport, signal: AbortSignal, shared: Shared) {
+    this.transport = transport
+    this.signal = signal
+    this.shared = shared
     this.isForEvents = /^[^?]*\/(stream|run-events)\/?(\?|$)/.test(transport.url)
     // With `no-transform`, a proxy does not collect events in order to compress them.
     transport.setHeader('cache-control', 'no-store, no-transform')

@@ -38,12 +38,15 @@ export function insideOf(queue: Queue | Topic): OpenQueue<unknown> {
 }
 
 export class QueueFinder {
+  readonly options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>
   /** The objects that `queues` has given, by the name in the first request for each. */
   readonly #returned = new Map<string, WeakRef<OpenQueue<unknown>>>()
   /** The function may return one object for many names. */
   readonly #counted = new WeakSet<Queue | Topic>()
 
-  constructor(readonly options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>) {}
+  constructor(options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>) {
+    this.options = options
+  }
 
   /** Calls no function of the program, so it may run before `authorize`. */
   findInList(name: string): Queue | Topic | undefined {

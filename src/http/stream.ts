@@ -86,13 +86,15 @@ function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
 
 /** Counts the unsettled messages of a stream. No hint says that another server has settled one, so it polls too. */
 class Credit {
+  readonly context: Context
+  readonly limit: number
   readonly #watches = new Set<AbortController>()
   #room = Promise.withResolvers<void>()
 
-  constructor(
-    readonly context: Context,
-    readonly limit: number,
-  ) {}
+  constructor(context: Context, limit: number) {
+    this.context = context
+    this.limit = limit
+  }
 
   /** Fulfils when the client has room for another message. */
   async add(claim: Delivered): Promise<void> {

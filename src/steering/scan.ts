@@ -41,6 +41,9 @@ type Wanted = { readonly [Field in 'after' | 'limit' | 'key']?: HistoryPage[Fiel
 >
 
 export class Scan {
+  readonly open: OpenQueue<unknown>
+  readonly signal: AbortSignal | undefined
+  readonly hidePayloads: boolean
   /** How many messages it has read. */
   messages = 0
   #bytes = 0
@@ -49,11 +52,11 @@ export class Scan {
   #beganAt = Number.POSITIVE_INFINITY
   #maxMs = MAX_SCAN_MS
 
-  constructor(
-    readonly open: OpenQueue<unknown>,
-    readonly signal: AbortSignal | undefined,
-    readonly hidePayloads = false,
-  ) {}
+  constructor(open: OpenQueue<unknown>, signal: AbortSignal | undefined, hidePayloads = false) {
+    this.open = open
+    this.signal = signal
+    this.hidePayloads = hidePayloads
+  }
 
   get isSpent(): boolean {
     return (

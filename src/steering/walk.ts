@@ -25,13 +25,16 @@ export function startOf(states: readonly MessageState[]): Position {
 }
 
 export class Walk {
+  readonly scan: Scan
+  readonly plan: Plan
+  public position: Position
   #picked = 0
 
-  constructor(
-    readonly scan: Scan,
-    readonly plan: Plan,
-    public position: Position,
-  ) {}
+  constructor(scan: Scan, plan: Plan, position: Position) {
+    this.scan = scan
+    this.plan = plan
+    this.position = position
+  }
 
   get isDone(): boolean {
     return this.position.states.length === 0

@@ -34,6 +34,8 @@ const MAX_CHECK_MS = 3_600_000
 const PLACES_PER_PAGE = 25
 
 export class RunAdmission implements Member {
+  readonly host: Host
+  readonly lanes: ClosureLanes
   readonly #stopping = new AbortController()
   /** Ends the storing and the withdrawal of an offer. Both go on during a stop, because the place would otherwise stay taken for a lease. */
   readonly #calls = new AbortController()
@@ -43,10 +45,9 @@ export class RunAdmission implements Member {
   /** The turn of the lanes in which the worker has last put a ticket back. */
   #refusedInTurn = -1
 
-  constructor(
-    readonly host: Host,
-    readonly lanes: ClosureLanes,
-  ) {
+  constructor(host: Host, lanes: ClosureLanes) {
+    this.host = host
+    this.lanes = lanes
     this.#watch = new OutcomeWatch(host.records.queue)
     this.#ended = this.#run().catch((error) => this.#warn(error))
   }

@@ -27,7 +27,11 @@ describe('payloads and ids', () => {
   })
 
   class Money {
-    constructor(readonly cents: number) {}
+    readonly cents: number
+
+    constructor(cents: number) {
+      this.cents = cents
+    }
   }
   const cycle: { self?: unknown } = {}
   cycle.self = cycle

@@ -9,7 +9,11 @@ type Title = string
 
 /** The results of one bench. */
 export class Results {
-  constructor(readonly all: readonly Result[]) {}
+  readonly all: readonly Result[]
+
+  constructor(all: readonly Result[]) {
+    this.all = all
+  }
 
   /** Returns the median of the rounds. Throws unless the run has that figure, so no table gets a silent gap. */
   median(title: Title, contender: string, quantity = RATE): number {

@@ -22,16 +22,19 @@ const FULL_ROUND_BYTES = 2_000
 let queues = 0
 
 export class Fleet {
+  readonly entrant: Entrant
+  readonly store: Store
+  readonly bytes: number
   #children: Remote<Verbs>[] = []
   #place: Place | undefined
   #backlog = 0
 
   /** With `bytes`, each payload is a document of that size. */
-  constructor(
-    readonly entrant: Entrant,
-    readonly store: Store,
-    readonly bytes = 0,
-  ) {}
+  constructor(entrant: Entrant, store: Store, bytes = 0) {
+    this.entrant = entrant
+    this.store = store
+    this.bytes = bytes
+  }
 
   async start(workers: number): Promise<void> {
     const queue = `bench_${++queues}`

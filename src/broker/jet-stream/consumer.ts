@@ -22,13 +22,15 @@ export interface ConsumerInfo {
 }
 
 export class Consumer {
+  readonly client: NatsClient
+  readonly subjectOf: (verb: string) => string
   #info: ConsumerInfo | undefined
   #missingSince: number | undefined
 
-  constructor(
-    readonly client: NatsClient,
-    readonly subjectOf: (verb: string) => string,
-  ) {}
+  constructor(client: NatsClient, subjectOf: (verb: string) => string) {
+    this.client = client
+    this.subjectOf = subjectOf
+  }
 
   /** `undefined` before the first read. */
   get info(): ConsumerInfo | undefined {

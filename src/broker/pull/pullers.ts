@@ -14,11 +14,14 @@ export interface Puller {
 }
 
 export class Pullers {
+  readonly make: (leaseMs: number) => Puller
   /** The signal of the terms stands for the consumer. */
   readonly #running = new Map<AbortSignal, Puller>()
   readonly #stops = new Map<Puller, Promise<unknown>>()
 
-  constructor(readonly make: (leaseMs: number) => Puller) {}
+  constructor(make: (leaseMs: number) => Puller) {
+    this.make = make
+  }
 
   async receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
     const { signal, leaseMs } = terms

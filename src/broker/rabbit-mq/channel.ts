@@ -26,6 +26,11 @@ export interface Window {
 }
 
 export class RabbitChannel {
+  readonly amqp: AmqpChannel
+  readonly delayed: Load
+  readonly onClosed: () => void
+  /** Gets each claimed message that goes back without a settlement. */
+  readonly onLost: (message: AmqpMessage) => void
   readonly #unsettled = new Map<AmqpMessage, Window | undefined>()
   readonly #leases = new Map<AmqpMessage, number>()
   readonly #delays = new Map<AmqpMessage, Timer>()
@@ -35,13 +40,11 @@ export class RabbitChannel {
   #holds = 0
   readonly #heldBack: (() => unknown)[] = []
 
-  constructor(
-    readonly amqp: AmqpChannel,
-    readonly delayed: Load,
-    readonly onClosed: () => void,
-    /** Gets each claimed message that goes back without a settlement. */
-    readonly onLost: (message: AmqpMessage) => void,
-  ) {
+  constructor(amqp: AmqpChannel, delayed: Load, onClosed: () => void, onLost: (message: AmqpMessage) => void) {
+    this.amqp = amqp
+    this.delayed = delayed
+    this.onClosed = onClosed
+    this.onLost = onLost
     amqp.on('error', (error) => this.#forgetAll(error))
     amqp.on('close', () => this.#forgetAll())
   }

@@ -6,12 +6,15 @@ export const MAX_PREFETCH = 65_535
 export const MAX_UNWANTED_MS = 60_000
 
 export class Demand {
+  readonly fixedPrefetch: number | undefined
   #peak = 1
   /** When a flow last wanted more than half of the peak, and the most that any has wanted since. */
   #neededAt = 0
   #peakSince = 1
 
-  constructor(readonly fixedPrefetch: number | undefined) {}
+  constructor(fixedPrefetch: number | undefined) {
+    this.fixedPrefetch = fixedPrefetch
+  }
 
   get prefetch(): number {
     return this.fixedPrefetch ?? Math.min(this.#peak, MAX_PREFETCH)

@@ -9,13 +9,16 @@ import type { ReceiveTerms } from '../broker.ts'
 import type { Subscription } from './subscription.ts'
 
 export class Opening {
+  readonly openChannel: () => Promise<Subscription>
   readonly #winner = Promise.withResolvers<Subscription>()
   readonly #open = new Set<Subscription>()
   #tries = 0
   #triesAgainAt = 0
   #isDecided = false
 
-  constructor(readonly openChannel: () => Promise<Subscription>) {}
+  constructor(openChannel: () => Promise<Subscription>) {
+    this.openChannel = openChannel
+  }
 
   /** Fulfils with the same subscription in each call. Rejects if the last try has failed. */
   subscribe({ leaseMs, signal }: ReceiveTerms): Promise<Subscription> {

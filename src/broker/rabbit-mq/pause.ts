@@ -14,12 +14,15 @@ interface Prefetch {
 }
 
 export class Pause {
+  readonly prefetch: Prefetch
   #requestedAt = 0
   #timer: Timer | undefined
   /** Set while the flow is paused. */
   #givingBack: Promise<void> | undefined
 
-  constructor(readonly prefetch: Prefetch) {}
+  constructor(prefetch: Prefetch) {
+    this.prefetch = prefetch
+  }
 
   /** Returns a promise if the request ends a pause. */
   onRequest(): Promise<void> | undefined {

@@ -15,6 +15,9 @@ const MAX_PACING_MS = 3_000
 const MAX_POLLS = 30
 
 export class Returns {
+  readonly client: RabbitMqClient
+  readonly queue: string
+  readonly cancelled: Promise<unknown>
   readonly #waiting: Arrived[] = []
   /** The subscriptions of all messages so far. A fetched message stands for its own. */
   readonly #origins = new Set<unknown>()
@@ -23,11 +26,11 @@ export class Returns {
   #sending: Promise<void> | undefined
 
   /** Before `cancelled` has fulfilled, RabbitMQ would push a requeued message to this worker again. */
-  constructor(
-    readonly client: RabbitMqClient,
-    readonly queue: string,
-    readonly cancelled: Promise<unknown>,
-  ) {}
+  constructor(client: RabbitMqClient, queue: string, cancelled: Promise<unknown>) {
+    this.client = client
+    this.queue = queue
+    this.cancelled = cancelled
+  }
 
   /** Fulfils when no message waits. Never rejects. */
   get sending(): Promise<void> | undefined {

@@ -30,6 +30,10 @@ const MIN_WAIT_MS = 10
 const POLL_MS = 200
 
 export class Subscription {
+  readonly client: RabbitMqClient
+  readonly queue: string
+  readonly demand: Demand
+  readonly onLost: RabbitChannel['onLost']
   readonly channel: RabbitChannel
   readonly #delayed = new Load()
   readonly #arrived: (Arrived & { readonly at: number })[] = []
@@ -52,12 +56,16 @@ export class Subscription {
   #change: PromiseWithResolvers<void> | undefined
 
   constructor(
-    readonly client: RabbitMqClient,
+    client: RabbitMqClient,
     amqp: AmqpChannel,
-    readonly queue: string,
-    readonly demand: Demand,
-    readonly onLost: RabbitChannel['onLost'],
+    queue: string,
+    demand: Demand,
+    onLost: RabbitChannel['onLost'],
   ) {
+    this.client = client
+    this.queue = queue
+    this.demand = demand
+    this.onLost = onLost
     this.channel = this.#own(amqp)
     this.#pushes = this.#newPushes()
   }

@@ -7,17 +7,19 @@ import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import { type Intake, type LeaseVerbs, MAX_AGE_MS, type Message } from '../pull/intake.ts'
 
 export class Group {
+  public head: Message
+  readonly intake: Intake
+  readonly verbs: LeaseVerbs
   readonly followers: Message[] = []
   #leaseEndsAt: number
   /** False once a release has begun. Even a failed one may have reached SQS. */
   #isClaimed = true
   #lastCall: Promise<unknown> = Promise.resolve()
 
-  constructor(
-    public head: Message,
-    readonly intake: Intake,
-    readonly verbs: LeaseVerbs,
-  ) {
+  constructor(head: Message, intake: Intake, verbs: LeaseVerbs) {
+    this.head = head
+    this.intake = intake
+    this.verbs = verbs
     this.#leaseEndsAt = clock.now() + intake.leaseMs
   }
 

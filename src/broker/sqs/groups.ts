@@ -14,15 +14,17 @@ import { Setbacks } from './setbacks.ts'
 export type Verbs = Pick<Broker<string>, 'ack' | 'release' | 'extend'>
 
 export class Groups implements Verbs {
+  readonly verbs: Verbs
+  readonly redrive: Redrive
   readonly setbacks = new Setbacks()
   /** The groups that have followers, by the receipts of their heads. After an error a group stays, because the engine repeats the call. */
   readonly #byHead = new Map<string, Group>()
   readonly #advancing = new Set<Group>()
 
-  constructor(
-    readonly verbs: Verbs,
-    readonly redrive: Redrive,
-  ) {}
+  constructor(verbs: Verbs, redrive: Redrive) {
+    this.verbs = verbs
+    this.redrive = redrive
+  }
 
   /** Keeps the followers in an answer, and returns the heads. */
   admit(messages: readonly Message[], intake: Intake): Message[] {

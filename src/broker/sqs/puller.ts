@@ -30,6 +30,8 @@ export interface SqsQueue {
 }
 
 export class SqsPuller implements Puller {
+  readonly queue: SqsQueue
+  readonly intake: Intake
   /** How many short polls may be open. 0 while idle. */
   #width = 0
   #openRequests = 0
@@ -40,10 +42,10 @@ export class SqsPuller implements Puller {
   /** `claims.ends` when the last request went out. */
   #endsBefore = 0
 
-  constructor(
-    readonly queue: SqsQueue,
-    readonly intake: Intake,
-  ) {}
+  constructor(queue: SqsQueue, intake: Intake) {
+    this.queue = queue
+    this.intake = intake
+  }
 
   async receive(max: number, terms: ReceiveTerms): Promise<Message[]> {
     this.#lanes = Math.max(this.#lanes, max)

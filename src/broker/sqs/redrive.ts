@@ -8,14 +8,16 @@ import { callBounded, type SqsClient } from './client.ts'
 const RETRY_MS = 60_000
 
 export class Redrive {
+  readonly client: SqsClient
+  readonly url: string
   #limit: DeliveryLimit | undefined
   #isKnown = false
   #readsAt = 0
 
-  constructor(
-    readonly client: SqsClient,
-    readonly url: string,
-  ) {}
+  constructor(client: SqsClient, url: string) {
+    this.client = client
+    this.url = url
+  }
 
   get limit(): DeliveryLimit | undefined {
     return this.#limit

@@ -82,7 +82,11 @@ const MAX_SIMPLE_DEPTH = 64
 
 /** A value in its stored form. Millrace passes it on byte for byte, because a decode could round its numbers. */
 export class Encoded {
-  constructor(readonly bytes: Uint8Array) {}
+  readonly bytes: Uint8Array
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes
+  }
 }
 
 /** Says whether a codec only stands in for one that this process lacks. It decodes for display, and not for a store. */
@@ -247,14 +251,16 @@ interface Level {
 
 /** Writes all other values, or names the part at fault. It has a stack of its own, so `MAX_DEPTH` holds for every caller. */
 class Writer {
+  readonly field: string
+  readonly option?: CodecOption | undefined
   readonly #levels: Level[] = []
   readonly #open = new Set<Container>()
   readonly #parts: string[] = []
 
-  constructor(
-    readonly field: string,
-    readonly option?: CodecOption,
-  ) {}
+  constructor(field: string, option?: CodecOption) {
+    this.field = field
+    this.option = option
+  }
 
   write(root: unknown): string {
     this.#begin(root)

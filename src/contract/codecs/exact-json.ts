@@ -58,11 +58,14 @@ function digitsOf(number: string): string {
 
 /** Walks the tokens of valid JSON. */
 export class Scanner {
+  readonly text: string
   readonly #pattern = /[{}[\]:,"]|[\w.+-]+/g
   /** No copy is longer than the text. */
   #copy: Buffer | undefined
 
-  constructor(readonly text: string) {}
+  constructor(text: string) {
+    this.text = text
+  }
 
   /** Returns `''` at the end. A string gets its shortest form, because Python escapes each letter outside ASCII. */
   next(): string {

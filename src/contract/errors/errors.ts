@@ -23,22 +23,21 @@ export { describeValue, MillraceError }
 
 /** An argument or an option has a wrong value. No request was sent. */
 export class InvalidOptionError extends MillraceError {
+  readonly field: string
+  /** The expected kind of value, such as `'a string'`. */
+  readonly expected: string
   readonly code = 'ERR_MILLRACE_INVALID_OPTION'
 
   /** The wrong value, or a stand-in if it holds a password. */
   readonly value: unknown
 
-  constructor(
-    readonly field: string,
-    value: unknown,
-    /** The expected kind of value, such as `'a string'`. */
-    readonly expected: string,
-    message?: string,
-  ) {
+  constructor(field: string, value: unknown, expected: string, message?: string) {
     const shown = safeValue(field, value)
     const isMissing = value === undefined && expected.startsWith('given')
     const found = isMissing ? '' : `, not ${describeValue(typeof value === 'object' ? value : shown)}`
     super(message ?? `${field} must be ${expected}${found}`)
+    this.field = field
+    this.expected = expected
     this.value = shown
     keepFromLogs(this, 'expected')
   }
@@ -67,14 +66,16 @@ export class PayloadError extends MillraceError {
 
 /** A payload does not fit the schema of the queue. `issues` are what the schema reported. */
 export class SchemaError extends MillraceError {
+  readonly field: string
+  readonly value: unknown
+  readonly issues: readonly SchemaIssue[]
   readonly code = 'ERR_MILLRACE_SCHEMA'
 
-  constructor(
-    readonly field: string,
-    readonly value: unknown,
-    readonly issues: readonly SchemaIssue[],
-  ) {
+  constructor(field: string, value: unknown, issues: readonly SchemaIssue[]) {
     super(`${field} does not fit the schema: ${issues.map(describeIssue).join('; ')}`)
+    this.field = field
+    this.value = value
+    this.issues = issues
     // The issues of some libraries hold the input.
     keepFromLogs(this, 'value', 'issues')
   }
@@ -98,16 +99,17 @@ export class DecodeError extends MillraceError {
 
 /** A message or a batch is larger than the backend or the queue allows. Nothing was stored. */
 export class LimitError extends MillraceError {
+  readonly limit: string
+  readonly maximum: number
+  readonly value: number
   readonly code = 'ERR_MILLRACE_LIMIT'
 
-  constructor(
-    readonly limit: string,
-    readonly maximum: number,
-    readonly value: number,
-    message?: string,
-  ) {
+  constructor(limit: string, maximum: number, value: number, message?: string) {
     const advice = LIMIT_ADVICE[limit] ?? 'send less at once, or store large payloads elsewhere'
     super(message ?? `${limit} is ${maximum}, but this request has ${value}: ${advice}`)
+    this.limit = limit
+    this.maximum = maximum
+    this.value = value
   }
 }
 
@@ -132,16 +134,19 @@ const LIMIT_ADVICE: Readonly<Record<string, string>> = {
 
 /** The queue has no room for the message. Nothing was stored. */
 export class QueueFullError extends MillraceError {
+  readonly queue: string
+  readonly limit: 'maxLength' | 'maxBytes'
+  readonly maximum: number
+  /** The key that has reached `perKey.maxLength`. `undefined` if the limit is one of the whole queue. */
+  readonly key?: string | undefined
   readonly code = 'ERR_MILLRACE_QUEUE_FULL'
 
-  constructor(
-    readonly queue: string,
-    readonly limit: 'maxLength' | 'maxBytes',
-    readonly maximum: number,
-    /** The key that has reached `perKey.maxLength`. `undefined` if the limit is one of the whole queue. */
-    readonly key?: string,
-  ) {
+  constructor(queue: string, limit: 'maxLength' | 'maxBytes', maximum: number, key?: string) {
     super(describeFullQueue({ queue, limit, maximum, key }, 'Enqueue again later'))
+    this.queue = queue
+    this.limit = limit
+    this.maximum = maximum
+    this.key = key
   }
 }
 
@@ -155,13 +160,12 @@ export function describeFullQueue(
 
 /** `remove()` has found messages in a queue, or runs in a workflow. */
 export class NotEmptyError extends MillraceError {
+  readonly queue: string
+  /** They came during the removal, so `force` does not help. */
+  readonly isInUse: boolean
   readonly code = 'ERR_MILLRACE_NOT_EMPTY'
 
-  constructor(
-    readonly queue: string,
-    /** They came during the removal, so `force` does not help. */
-    readonly isInUse = false,
-  ) {
+  constructor(queue: string, isInUse = false) {
     const subject = queue.startsWith(WORKFLOW)
       ? `workflow ${describeName(queue.slice(WORKFLOW.length))} holds runs`
       : `queue ${describeName(queue)} holds messages`
@@ -169,25 +173,30 @@ export class NotEmptyError extends MillraceError {
       subject +
         (isInUse ? ' that came during its removal. Stop its producers first' : '. The option force deletes them too'),
     )
+    this.queue = queue
+    this.isInUse = isInUse
   }
 }
 
 /** This process has opened a queue with another `codec` or another `ephemeral` than the stored one. */
 export class SettingsConflictError extends MillraceError {
+  readonly queue: string
+  readonly field: string
+  readonly value: unknown
+  readonly stored: unknown
   readonly code = 'ERR_MILLRACE_SETTINGS_CONFLICT'
 
-  constructor(
-    readonly queue: string,
-    readonly field: string,
-    readonly value: unknown,
-    readonly stored: unknown,
-  ) {
+  constructor(queue: string, field: string, value: unknown, stored: unknown) {
     super(
       `queue ${describeName(queue)}: ${field} is ${describeValue(value)} here, but ${describeValue(stored)} in the store. ` +
         (field === 'codec'
           ? 'Pass the stored codec, or choose another name'
           : 'Leave it out to use the stored value, or give the queue another name'),
     )
+    this.queue = queue
+    this.field = field
+    this.value = value
+    this.stored = stored
   }
 }
 
@@ -203,26 +212,25 @@ export class MiddlewareError extends MillraceError {
 
 /** You used a queue, a source or a backend that was closed. */
 export class ClosedError extends MillraceError {
+  readonly what: string
   readonly code = 'ERR_MILLRACE_CLOSED'
 
-  constructor(
-    readonly what: string,
-    detail?: string,
-  ) {
+  constructor(what: string, detail?: string) {
     super(`${what} is closed${detail ? `: ${detail}` : ''}`)
+    this.what = what
   }
 }
 
 /** The backend cannot do this. `feature` names what it lacks. */
 export class UnsupportedError extends MillraceError {
+  readonly backend: string
+  readonly feature: string
   readonly code = 'ERR_MILLRACE_UNSUPPORTED'
 
-  constructor(
-    readonly backend: string,
-    readonly feature: string,
-    message = `the ${backend} backend does not support ${feature}`,
-  ) {
+  constructor(backend: string, feature: string, message = `the ${backend} backend does not support ${feature}`) {
     super(message)
+    this.backend = backend
+    this.feature = feature
   }
 }
 
@@ -241,19 +249,20 @@ export class BackendError extends MillraceError {
 
 /** The store was written by another version of Millrace, which this one cannot read. Nothing in it was changed. */
 export class StoreVersionError extends MillraceError {
+  /** The path or address of the store. */
+  readonly store: string
+  /** The version of its format. */
+  readonly version: number
+  /** The version that this library reads. */
+  readonly supported: number
   readonly code = 'ERR_MILLRACE_STORE_VERSION'
 
-  constructor(
-    /** The path or address of the store. */
-    readonly store: string,
-    /** The version of its format. */
-    readonly version: number,
-    /** The version that this library reads. */
-    readonly supported: number,
-    advice?: string,
-  ) {
+  constructor(store: string, version: number, supported: number, advice?: string) {
     const problem = `${store} has a format of version ${version}. This version of Millrace reads version ${supported} only`
     super(advice === undefined ? problem : `${problem}. ${advice}`)
+    this.store = store
+    this.version = version
+    this.supported = supported
   }
 }
 
@@ -274,13 +283,12 @@ const UNFINISHED = 'a stop may have left the work unfinished. Run it again to co
 
 /** A consumer was stopped, or a call was aborted. `name` is `'AbortError'`, and `cause` is the reason of the signal that aborted. */
 export class CancelledError extends MillraceError {
+  readonly phase: CancelPhase
   readonly code = 'ERR_MILLRACE_CANCELLED'
 
-  constructor(
-    readonly phase: CancelPhase,
-    options?: ErrorOptions,
-  ) {
+  constructor(phase: CancelPhase, options?: ErrorOptions) {
     super(phase === 'unfinished' ? UNFINISHED : `cancelled while ${phase === 'idle' ? 'waiting' : phase}`, options)
+    this.phase = phase
     this.name = 'AbortError'
   }
 }
@@ -293,25 +301,25 @@ const LEASE_LOST = {
 
 /** The consumer has lost its claim on a message. The settlements of that delivery resolve to `'stale'`. */
 export class LeaseLostError extends MillraceError {
+  readonly id: string
+  readonly why: 'expired' | 'taken' | 'capped'
   readonly code = 'ERR_MILLRACE_LEASE_LOST'
 
-  constructor(
-    readonly id: string,
-    readonly why: 'expired' | 'taken' | 'capped',
-  ) {
+  constructor(id: string, why: 'expired' | 'taken' | 'capped') {
     super(`lost the lease of message ${describeName(id)}: ${LEASE_LOST[why]}`)
+    this.id = id
+    this.why = why
   }
 }
 
 /** A handler ran longer than its `timeoutMs`. The attempt has failed. */
 export class HandlerTimeoutError extends MillraceError {
+  readonly timeoutMs: number
   readonly code = 'ERR_MILLRACE_HANDLER_TIMEOUT'
 
-  constructor(
-    readonly timeoutMs: number,
-    options?: ErrorOptions,
-  ) {
+  constructor(timeoutMs: number, options?: ErrorOptions) {
     super(`the handler ran longer than ${timeoutMs} ms`, options)
+    this.timeoutMs = timeoutMs
   }
 }
 
@@ -369,37 +377,39 @@ export class RetryAfter extends MillraceError {
  * back, and no other settlement followed. The attempt has failed.
  */
 export class UnsettledError extends MillraceError {
+  readonly id: string
   readonly code = 'ERR_MILLRACE_UNSETTLED'
 
-  constructor(
-    readonly id: string,
-    detail = 'call delivery.ack() when its work is done, or delivery.release() to give it back',
-  ) {
+  constructor(id: string, detail = 'call delivery.ack() when its work is done, or delivery.release() to give it back') {
     super(`message ${describeName(id)} was left unsettled: ${detail}`)
+    this.id = id
   }
 }
 
 /** Somebody called `queue.cancel(id)` while a consumer held the message, or its requester has stopped waiting. */
 export class MessageCancelledError extends MillraceError {
+  readonly id: string
   readonly code = 'ERR_MILLRACE_MESSAGE_CANCELLED'
 
-  constructor(readonly id: string) {
+  constructor(id: string) {
     super(`message ${describeName(id)} was cancelled`)
+    this.id = id
     this.name = 'AbortError'
   }
 }
 
 /** No reply to a request came within `timeoutMs`. A handler may have begun, or even finished. */
 export class RequestTimeoutError extends MillraceError {
+  readonly queue: string
+  readonly timeoutMs: number
   readonly code = 'ERR_MILLRACE_REQUEST_TIMEOUT'
 
-  constructor(
-    readonly queue: string,
-    readonly timeoutMs: number,
-  ) {
+  constructor(queue: string, timeoutMs: number) {
     super(
       `queue ${describeName(queue)} gave no reply within ${timeoutMs} ms: no consumer is free, the queue is paused or limited, or the handler needs longer`,
     )
+    this.queue = queue
+    this.timeoutMs = timeoutMs
   }
 }
 
@@ -408,10 +418,12 @@ export class RequestTimeoutError extends MillraceError {
  * error's name.
  */
 export class RequestFailedError extends MillraceError {
+  readonly reason: string
   readonly code = 'ERR_MILLRACE_REQUEST_FAILED'
 
-  constructor(readonly reason: string) {
+  constructor(reason: string) {
     super(reason.replace(/^\w*Error: /, ''))
+    this.reason = reason
   }
 }
 

@@ -153,17 +153,20 @@ export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unkn
 
 /** One timer for many instants. It fires at the earliest of them. */
 export class Alarm {
+  readonly clock: Clock
+  readonly onTime: () => void
+  readonly options?: TimerOptions | undefined
   #timer: Timer | undefined
   #firesAt = Number.POSITIVE_INFINITY
   #isResting = false
   /** A test may install or remove fake timers while the alarm rests. */
   #setBy: unknown
 
-  constructor(
-    readonly clock: Clock,
-    readonly onTime: () => void,
-    readonly options?: TimerOptions,
-  ) {}
+  constructor(clock: Clock, onTime: () => void, options?: TimerOptions) {
+    this.clock = clock
+    this.onTime = onTime
+    this.options = options
+  }
 
   setTo(at: number, minDelayMs = Number.NEGATIVE_INFINITY): void {
     if (this.#isResting) this.#endRest()

@@ -33,6 +33,8 @@ interface Sampled {
 }
 
 export class LetterCensus {
+  readonly backend: Backend
+  readonly name: string
   readonly #clock: Clock
   /** The sample, until a pass has ended. */
   #known: (Sampled & { readonly held: HeldLetters }) | undefined
@@ -42,10 +44,9 @@ export class LetterCensus {
   #restsUntil = 0
   #isClosed = false
 
-  constructor(
-    readonly backend: Backend,
-    readonly name: string,
-  ) {
+  constructor(backend: Backend, name: string) {
+    this.backend = backend
+    this.name = name
     this.#clock = clockOf(backend.scheduler)
   }
 

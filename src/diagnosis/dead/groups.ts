@@ -11,10 +11,13 @@ export interface LettersOfHome<Sample> {
 }
 
 export class RoutedGroups<Sample> {
+  readonly grouping: Grouping
   readonly #homes = new Map<string, LettersOfHome<Sample>>()
 
   /** Any producer can write headers, so `maxGroups` also bounds the homes. */
-  constructor(readonly grouping: Grouping) {}
+  constructor(grouping: Grouping) {
+    this.grouping = grouping
+  }
 
   add({ queue: home, part, reason }: Origin, deadAt: number, sample: Sample): void {
     const areRows = part !== undefined

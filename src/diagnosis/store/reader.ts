@@ -32,6 +32,8 @@ interface ReaderOptions<State> {
 }
 
 export class StoreReader<State> {
+  readonly backend: Backend
+  readonly options: ReaderOptions<State>
   /** Sorted, with those of workflows and schedules. */
   names: readonly string[] = []
   queues: ReadonlyMap<string, State> = new Map()
@@ -43,10 +45,9 @@ export class StoreReader<State> {
   #maxAgeMs = 0
   #catchesUpUntil = 0
 
-  constructor(
-    readonly backend: Backend,
-    readonly options: ReaderOptions<State>,
-  ) {
+  constructor(backend: Backend, options: ReaderOptions<State>) {
+    this.backend = backend
+    this.options = options
     this.clock = clockOf(backend.scheduler)
     this.withPermit = semaphore(options.readsAtOnce)
   }

@@ -8,9 +8,12 @@ interface Shared<T> {
 }
 
 export class SharedByKey<T extends { close(): unknown }> {
+  readonly open: (key: string) => T
   readonly #shared = new Map<string, Shared<T>>()
 
-  constructor(readonly open: (key: string) => T) {}
+  constructor(open: (key: string) => T) {
+    this.open = open
+  }
 
   get isEmpty(): boolean {
     return this.#shared.size === 0

@@ -235,13 +235,20 @@ async function cut(chain: readonly Link[], section: Section, error: Error = new 
 
 /** A flow that is defined by its reader. */
 export class DerivedFlow<T> extends BaseFlow<T> {
+  readonly clock: Clock
+  readonly read: (scope: Scope) => Reader<T>
+  override readonly isHandled: boolean
+
   constructor(
-    readonly clock: Clock,
-    readonly read: (scope: Scope) => Reader<T>,
-    override readonly isHandled = false,
+    clock: Clock,
+    read: (scope: Scope) => Reader<T>,
+    isHandled = false,
     subscribeWrapped?: (subscriber: Subscriber<T>) => TeardownLogic,
   ) {
     super(subscribeWrapped)
+    this.clock = clock
+    this.read = read
+    this.isHandled = isHandled
   }
 }
 

@@ -14,6 +14,9 @@ import type { Caller } from './callers.ts'
  * and none at an abort. The others are released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
+  readonly read: (scope: Scope) => Reader<T>
+  readonly scope: Scope
+  readonly caller: Caller
   /** The deliveries that the loop has received and not settled. */
   readonly #inFlight = new YoungSet<DeliveryHandle<unknown>>()
   #reader: Reader<T> | undefined
@@ -26,11 +29,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
   #blamed: { readonly deliveries: Deliveries; readonly error: unknown } | undefined
 
-  constructor(
-    readonly read: (scope: Scope) => Reader<T>,
-    readonly scope: Scope,
-    readonly caller: Caller = 'loop',
-  ) {}
+  constructor(read: (scope: Scope) => Reader<T>, scope: Scope, caller: Caller = 'loop') {
+    this.read = read
+    this.scope = scope
+    this.caller = caller
+  }
 
   async next(): Promise<Result<T>> {
     if (this.#isLeft) return DONE

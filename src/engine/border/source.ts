@@ -34,6 +34,8 @@ export function stopEndlessSources(): Promise<unknown> {
 }
 
 export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
+  readonly queue: OpenQueue<T>
+  readonly options: SourceOptions
   readonly events = new EventStream()
   readonly consumers = new Set<Consumer<T>>()
   /** The counts of the consumers that have closed. */
@@ -44,11 +46,10 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   /** One promise for each consumer. It fulfils when its subscriber, if it has one, has got the end. */
   readonly #ending = new Map<Consumer<T>, Promise<unknown>>()
 
-  constructor(
-    readonly queue: OpenQueue<T>,
-    readonly options: SourceOptions,
-  ) {
+  constructor(queue: OpenQueue<T>, options: SourceOptions) {
     super()
+    this.queue = queue
+    this.options = options
     markGoal(this, options.until !== undefined)
   }
 

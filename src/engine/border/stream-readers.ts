@@ -34,6 +34,10 @@ const HELPERS = [
 
 /** Watches the stream of a flow, which is the *root*, and all streams that helpers derive from the root. */
 export class StreamReaders {
+  readonly root: Readable
+  readonly blame: Blame
+  readonly blamesLoops: boolean
+  readonly request: (count: number) => void
   /** The deliveries from which a callback has made an object, such as `{ delivery, row }`. */
   readonly #origins = new WeakMap<object, Deliveries>()
   /** The deliveries that callbacks have received. */
@@ -43,12 +47,12 @@ export class StreamReaders {
   #state: 'reading' | 'left' | 'ending' = 'reading'
   #aborted: AbortSignal | undefined
 
-  constructor(
-    readonly root: Readable,
-    readonly blame: Blame,
-    readonly blamesLoops: boolean,
-    readonly request: (count: number) => void,
-  ) {}
+  constructor(root: Readable, blame: Blame, blamesLoops: boolean, request: (count: number) => void) {
+    this.root = root
+    this.blame = blame
+    this.blamesLoops = blamesLoops
+    this.request = request
+  }
 
   watch(stream: Readable = this.root): Readable {
     for (const name of HELPERS) if (name in stream) this.#watchHelper(stream, name)

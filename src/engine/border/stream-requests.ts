@@ -7,10 +7,13 @@ import { deliveriesOf } from '../delivery/delivery.ts'
 import { MAX_UNSETTLED } from '../source/loop-credit.ts'
 
 export class StreamRequests<T> implements Reader<T> {
+  readonly source: Reader<T>
   readonly #requests: Promise<Result<T>>[] = []
   #isLeft = false
 
-  constructor(readonly source: Reader<T>) {}
+  constructor(source: Reader<T>) {
+    this.source = source
+  }
 
   /** Makes sure that so many values are requested, beside the one that Node reads. */
   request(count: number): void {

@@ -12,16 +12,18 @@ import type { StoreClaim } from './store-claim.ts'
 import { type AckState, TransactionWatch } from './transaction-watch.ts'
 
 export class AckWatch {
+  readonly claim: StoreClaim
+  readonly acking: Promise<PendingAck | undefined>
+  readonly failAttempt: () => Promise<Settlement>
   readonly #ended = Promise.withResolvers<void>()
   #state: AckState = 'open'
   /** Unknown until the driver has answered the ack. */
   #transaction: TransactionWatch | undefined
 
-  constructor(
-    readonly claim: StoreClaim,
-    readonly acking: Promise<PendingAck | undefined>,
-    readonly failAttempt: () => Promise<Settlement>,
-  ) {
+  constructor(claim: StoreClaim, acking: Promise<PendingAck | undefined>, failAttempt: () => Promise<Settlement>) {
+    this.claim = claim
+    this.acking = acking
+    this.failAttempt = failAttempt
     acking.then(
       (pending) => (pending ? this.#follow(pending) : this.enter('stale')),
       () => this.enter('rolled-back'),

@@ -7,6 +7,9 @@ import type { SettledWork } from './settled-work.ts'
 
 /** The acked messages of one consumer that one operator has got, and has not passed on. */
 export class AckedBuffer {
+  readonly all: AckedCounts
+  readonly owner: SettledWork
+  readonly origin: HeldClaim
   size = 0
   weight = 1
   /** A warning has counted its messages. */
@@ -14,11 +17,10 @@ export class AckedBuffer {
   #awaited: Subscription | undefined
   readonly #onMoved = (): void => this.owner.onChange()
 
-  constructor(
-    readonly all: AckedCounts,
-    readonly owner: SettledWork,
-    readonly origin: HeldClaim,
-  ) {
+  constructor(all: AckedCounts, owner: SettledWork, origin: HeldClaim) {
+    this.all = all
+    this.owner = owner
+    this.origin = origin
     all.counts.set(owner, this)
     owner.buffers.add(this)
   }

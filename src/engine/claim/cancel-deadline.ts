@@ -10,14 +10,16 @@ export interface Bounds {
 export type StopBounds = { readonly [Name in keyof Bounds]?: number | undefined }
 
 export class CancelDeadline {
+  readonly clock: Clock
+  readonly defaults: Bounds
   #stoppedAt: number | undefined
   #drainEndsAt = Number.POSITIVE_INFINITY
   #graceMs = Number.POSITIVE_INFINITY
 
-  constructor(
-    readonly clock: Clock,
-    readonly defaults: Bounds,
-  ) {}
+  constructor(clock: Clock, defaults: Bounds) {
+    this.clock = clock
+    this.defaults = defaults
+  }
 
   get isSet(): boolean {
     return this.#stoppedAt !== undefined

@@ -20,6 +20,9 @@ import { warnOfDropped } from './dropped.ts'
 import type { HeldClaim } from './held-claim.ts'
 
 export class SettledWork {
+  readonly clock: Clock
+  readonly reporter: Reporter
+  readonly bounds: Bounds
   /** The subscription of the steps that read the consumer directly. */
   readonly reading = new Subscription()
   readonly buffers = new Set<AckedBuffer>()
@@ -34,11 +37,10 @@ export class SettledWork {
   #changed: PromiseWithResolvers<void> | undefined
   #warning: Promise<void> | undefined
 
-  constructor(
-    readonly clock: Clock,
-    readonly reporter: Reporter,
-    readonly bounds: Bounds,
-  ) {
+  constructor(clock: Clock, reporter: Reporter, bounds: Bounds) {
+    this.clock = clock
+    this.reporter = reporter
+    this.bounds = bounds
     this.#deadline = new CancelDeadline(clock, bounds)
     this.#alarm = new Alarm(clock, () => this.#onDeadline())
   }

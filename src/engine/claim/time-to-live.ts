@@ -7,6 +7,9 @@
 import type { Clock } from '../../contract/runtime/clock.ts'
 
 export class TimeToLive {
+  readonly clock: Clock
+  readonly claimedAt: number
+  readonly leftAtClaimMs: number
   /** The claims whose calls run now: that of the message, or those of its parts. */
   readonly #working = new Set<object>()
   #beganAt: number | undefined
@@ -15,12 +18,10 @@ export class TimeToLive {
   /** The work before the service began to hang. */
   #workBeforeHangMs: number | undefined
 
-  constructor(
-    readonly clock: Clock,
-    readonly claimedAt: number,
-    readonly leftAtClaimMs: number,
-    isInOutage: boolean,
-  ) {
+  constructor(clock: Clock, claimedAt: number, leftAtClaimMs: number, isInOutage: boolean) {
+    this.clock = clock
+    this.claimedAt = claimedAt
+    this.leftAtClaimMs = leftAtClaimMs
     if (isInOutage) this.#workBeforeHangMs = 0
   }
 

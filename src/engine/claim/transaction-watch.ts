@@ -19,14 +19,16 @@ export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
 const watchesOf = new WeakMap<AnyQueue, Map<string, TransactionWatch>>()
 
 export class TransactionWatch {
+  readonly queue: AnyQueue
+  readonly onEmpty?: (() => void) | undefined
   readonly #open = new Set<AckWatch>()
   readonly #check = gathering((boundMs: number, acks: readonly AckWatch[]) => this.#read(acks, boundMs))
   #timer: Timer | undefined
 
-  constructor(
-    readonly queue: AnyQueue,
-    readonly onEmpty?: () => void,
-  ) {}
+  constructor(queue: AnyQueue, onEmpty?: () => void) {
+    this.queue = queue
+    this.onEmpty = onEmpty
+  }
 
   /** An ack without the id of its transaction gets a watch of its own. */
   static of(queue: AnyQueue, id: string | undefined): TransactionWatch {

@@ -36,6 +36,13 @@ export type Deliveries = readonly AnyDelivery[]
 
 /** The methods for user code are fields, so that `({ ack }) => ack()` works. */
 export class DeliveryHandle<T> implements Delivery<T> {
+  /** The claim of the whole message. */
+  readonly root: StoreClaim
+  readonly renewals: Renewals
+  readonly payload: T
+  readonly passage: Passage
+  /** The claim that its settlements end: `root`, or that of a part. */
+  readonly held: HeldClaim
   // No getters, because a logger such as pino can redact only own fields.
   readonly queue: string
   readonly id: string
@@ -46,15 +53,12 @@ export class DeliveryHandle<T> implements Delivery<T> {
   /** Chooses the signal of the delivery: see `Handlers.beginTurn`. */
   #turn: number
 
-  constructor(
-    /** The claim of the whole message. */
-    readonly root: StoreClaim,
-    readonly renewals: Renewals,
-    readonly payload: T,
-    readonly passage: Passage,
-    /** The claim that its settlements end: `root`, or that of a part. */
-    readonly held: HeldClaim = root,
-  ) {
+  constructor(root: StoreClaim, renewals: Renewals, payload: T, passage: Passage, held: HeldClaim = root) {
+    this.root = root
+    this.renewals = renewals
+    this.payload = payload
+    this.passage = passage
+    this.held = held
     const { queue, claim } = held
     this.queue = queue.name
     this.id = claim.id
@@ -381,10 +385,13 @@ function listOf<T>(...items: T[]): T[] {
 
 /** A value of a stream, and the deliveries in it. A class, so that V8 does not pretenure it. */
 class Delivered<V> {
-  constructor(
-    readonly value: V,
-    readonly deliveries: readonly DeliveryHandle<unknown>[],
-  ) {}
+  readonly value: V
+  readonly deliveries: readonly DeliveryHandle<unknown>[]
+
+  constructor(value: V, deliveries: readonly DeliveryHandle<unknown>[]) {
+    this.value = value
+    this.deliveries = deliveries
+  }
 }
 
 /**

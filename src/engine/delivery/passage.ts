@@ -33,17 +33,29 @@ export type Additions = Partial<Omit<Passage, 'with'>>
 
 /** A class, because each call with a `timeoutMs` makes one, and V8 spreads objects of several shapes slowly. */
 export class Passage {
+  readonly policies: Policies
+  /** The abort of one call of a function with `timeoutMs`. It can come although the claim is still held. */
+  readonly run?: Run | undefined
+  /** The function of a `filter` or `mapPayload` has failed. The delivery fails once it has passed all failure policies. */
+  readonly failure?: { readonly error: unknown } | undefined
+  /** One for each `rateLimit`. See `../step/rates/rate-charges.ts`. */
+  readonly charges?: readonly RateCharge[] | undefined
+  /** For the function of a resumable split: where the split must begin. */
+  readonly checkpoint?: { readonly cursor: unknown } | undefined
+
   constructor(
-    readonly policies: Policies,
-    /** The abort of one call of a function with `timeoutMs`. It can come although the claim is still held. */
-    readonly run?: Run,
-    /** The function of a `filter` or `mapPayload` has failed. The delivery fails once it has passed all failure policies. */
-    readonly failure?: { readonly error: unknown },
-    /** One for each `rateLimit`. See `../step/rates/rate-charges.ts`. */
-    readonly charges?: readonly RateCharge[],
-    /** For the function of a resumable split: where the split must begin. */
-    readonly checkpoint?: { readonly cursor: unknown },
-  ) {}
+    policies: Policies,
+    run?: Run,
+    failure?: { readonly error: unknown },
+    charges?: readonly RateCharge[],
+    checkpoint?: { readonly cursor: unknown },
+  ) {
+    this.policies = policies
+    this.run = run
+    this.failure = failure
+    this.charges = charges
+    this.checkpoint = checkpoint
+  }
 
   with({ policies, run, failure, charges, checkpoint }: Additions): Passage {
     return new Passage(

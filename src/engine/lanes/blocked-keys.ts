@@ -20,6 +20,9 @@ const MAX_PAGES = 50
 const MAX_QUEUES = 8
 
 export class BlockedKeys {
+  readonly first: HeldClaim
+  readonly scope: Scope
+  readonly onBlocked: (verb?: 'may wait') => void
   readonly key: string | undefined
   /** Since when no new message of another key has arrived. Keys that alternate can look like one key in all samples. */
   #since: number
@@ -37,11 +40,10 @@ export class BlockedKeys {
   #searched: { readonly after: string; readonly pages: number } | undefined
 
   /** `first` is a claim of the key that fills the step. */
-  constructor(
-    readonly first: HeldClaim,
-    readonly scope: Scope,
-    readonly onBlocked: (verb?: 'may wait') => void,
-  ) {
+  constructor(first: HeldClaim, scope: Scope, onBlocked: (verb?: 'may wait') => void) {
+    this.first = first
+    this.scope = scope
+    this.onBlocked = onBlocked
     this.key = first.claim.key
     this.#since = this.#now
     this.#movedAt = this.#since

@@ -23,6 +23,8 @@ export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boo
 }
 
 export class Capacity implements ClaimThrottle {
+  readonly prefetch: Prefetch
+  readonly onSuspect: (granted: readonly HeldClaim[]) => void
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
   /** The values are batches. The next ones fill while the lanes are busy, and `batch` bounds them. */
@@ -35,10 +37,10 @@ export class Capacity implements ClaimThrottle {
   /** The consumers that ask this throttle. Each consumer has its own reporter, which stands for it here. */
   readonly #consumers = new WeakSet<Reporter>()
 
-  constructor(
-    readonly prefetch: Prefetch,
-    readonly onSuspect: (granted: readonly HeldClaim[]) => void,
-  ) {}
+  constructor(prefetch: Prefetch, onSuspect: (granted: readonly HeldClaim[]) => void) {
+    this.prefetch = prefetch
+    this.onSuspect = onSuspect
+  }
 
   /** How many more values fit. Negative if the capacity has shrunk below the number of held values. */
   get free(): number {

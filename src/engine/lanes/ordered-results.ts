@@ -7,10 +7,13 @@ export interface ResultBuffer<O> {
 
 /** Emits results in the order in which their handlers began. */
 export class OrderedResults<O> {
+  readonly emit: (result: O) => void
   /** The first one emits its results at once. */
   readonly #buffers: ResultBuffer<O>[] = []
 
-  constructor(readonly emit: (result: O) => void) {}
+  constructor(emit: (result: O) => void) {
+    this.emit = emit
+  }
 
   begin(): ResultBuffer<O> {
     const buffer: ResultBuffer<O> = { results: [], emitted: Promise.withResolvers<void>(), isOver: false }

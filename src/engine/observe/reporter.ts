@@ -27,19 +27,29 @@ export function addUp<N extends string>(nothing: Record<N, number>, accounts: re
 }
 
 export class Reporter {
+  readonly warnings: Warnings
+  readonly events: EventSink
+  readonly onFailure: ((failure: Failure) => void) | undefined
+  /** The outcomes of the source, if the sink wants reports. */
+  readonly outcomes?: Outcomes | undefined
+  /** Whether `outlastOutages` would let a message wait after this error. Absent if the consumer has that policy. */
+  readonly couldOutlast?: ((error: unknown) => boolean) | undefined
   readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
   #progressedAt: number
   #hasDoneParts = false
 
   constructor(
-    readonly warnings: Warnings,
-    readonly events: EventSink,
-    readonly onFailure: ((failure: Failure) => void) | undefined,
-    /** The outcomes of the source, if the sink wants reports. */
-    readonly outcomes?: Outcomes,
-    /** Whether `outlastOutages` would let a message wait after this error. Absent if the consumer has that policy. */
-    readonly couldOutlast?: (error: unknown) => boolean,
+    warnings: Warnings,
+    events: EventSink,
+    onFailure: ((failure: Failure) => void) | undefined,
+    outcomes?: Outcomes,
+    couldOutlast?: (error: unknown) => boolean,
   ) {
+    this.warnings = warnings
+    this.events = events
+    this.onFailure = onFailure
+    this.outcomes = outcomes
+    this.couldOutlast = couldOutlast
     this.#progressedAt = warnings.clock.now()
   }
 

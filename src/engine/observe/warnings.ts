@@ -33,16 +33,25 @@ type Turns = Map<string, number>
 const turnsOfStores = new WeakMap<object, WeakMap<object, Turns>>()
 
 export class Warnings {
+  readonly queue: string
+  readonly backend: object
+  readonly clock: Clock
+  readonly onWarning: (warning: MillraceWarning) => unknown
   readonly #turns: Turns = new Map()
   /** For each subject whose cause `sums` a fact: the sum that no warning has named yet. */
   readonly #unreported = new Map<string, number>()
 
   constructor(
-    readonly queue: string,
-    readonly backend: object,
-    readonly clock: Clock,
-    readonly onWarning: (warning: MillraceWarning) => unknown = emitWarning,
-  ) {}
+    queue: string,
+    backend: object,
+    clock: Clock,
+    onWarning: (warning: MillraceWarning) => unknown = emitWarning,
+  ) {
+    this.queue = queue
+    this.backend = backend
+    this.clock = clock
+    this.onWarning = onWarning
+  }
 
   /** Warns without telling the events of a source. A consumer calls `Reporter.warn` instead. */
   warn(...problem: Problem): void {

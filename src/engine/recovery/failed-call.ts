@@ -25,6 +25,10 @@ export type Caller = Calls<unknown>
 export type Repeat = 'asked' | 'outage' | 'needed'
 
 export class FailedCall {
+  readonly caller: Caller
+  readonly members: Deliveries
+  readonly thrown: unknown
+  readonly number: number
   /** What the function has thrown, or the cause of its `BatchError`. */
   readonly error: unknown
   /** Set if the error is a `RetryAfter`. */
@@ -33,12 +37,11 @@ export class FailedCall {
   /** The members that are settled or aborted. */
   readonly others: Deliveries
 
-  constructor(
-    readonly caller: Caller,
-    readonly members: Deliveries,
-    readonly thrown: unknown,
-    readonly number: number,
-  ) {
+  constructor(caller: Caller, members: Deliveries, thrown: unknown, number: number) {
+    this.caller = caller
+    this.members = members
+    this.thrown = thrown
+    this.number = number
     this.error = isBatchError(thrown) ? thrown.cause : thrown
     this.refusal = meetRefusal(members, this.error, { isFromLane: true })
     this.unsettled = members.filter(({ held }) => held.isHeld && !held.abortReason)

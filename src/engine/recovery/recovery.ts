@@ -27,11 +27,14 @@ import { OutageLane } from './outages/outage-lane.ts'
 
 /** Recovers the calls of a step for one value. */
 export class Recovery {
+  readonly caller: Caller
   #search: BatchSearch | undefined
   /** Absent until a call of this consumer has met an outage. */
   #lane: OutageLane | undefined
 
-  constructor(readonly caller: Caller) {}
+  constructor(caller: Caller) {
+    this.caller = caller
+  }
 
   get search(): BatchSearch {
     this.#search ??= new BatchSearch(this.caller)

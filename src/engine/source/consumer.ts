@@ -73,6 +73,8 @@ export interface Downstream {
 }
 
 export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
+  readonly events: EventSink
+  readonly downstream: Downstream
   readonly stalls: StallWatch
   readonly forgetSignal: () => void
   readonly context: ClaimContext
@@ -97,12 +99,9 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   #wasStopped = false
   #graceEndsAt: number | undefined
 
-  constructor(
-    queue: OpenQueue<T>,
-    options: ConsumerOptions,
-    readonly events: EventSink,
-    readonly downstream: Downstream = {},
-  ) {
+  constructor(queue: OpenQueue<T>, options: ConsumerOptions, events: EventSink, downstream: Downstream = {}) {
+    this.events = events
+    this.downstream = downstream
     const { throttles = [], lanes = 1, onFailure, meter, lacksOutagePolicy } = downstream
     const couldOutlast = lacksOutagePolicy && !holdsRecords(queue.name) ? hasSymptom : undefined
     const reporter = new Reporter(queue.warnings, events, onFailure, meter?.outcomes, couldOutlast)

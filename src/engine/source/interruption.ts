@@ -24,10 +24,13 @@ export function letFinish(clock: Clock, ended: Promise<unknown>): void {
 }
 
 export class Interruption {
-  constructor(
-    readonly queue: string,
-    readonly clock: Clock,
-  ) {}
+  readonly queue: string
+  readonly clock: Clock
+
+  constructor(queue: string, clock: Clock) {
+    this.queue = queue
+    this.clock = clock
+  }
 
   async throwLast(): Promise<never> {
     const { queue, clock } = this

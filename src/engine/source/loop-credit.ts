@@ -35,6 +35,7 @@ export class LoopCredit {
 }
 
 class Credit implements ClaimThrottle {
+  readonly limit: number
   isClosed = false
   readonly #claims = new YoungSet<HeldClaim>()
   /** How many messages the unanswered claims may still grant. */
@@ -42,7 +43,9 @@ class Credit implements ClaimThrottle {
   #isWaived = false
   readonly #blocked = new BlockedClaimants()
 
-  constructor(readonly limit: number) {}
+  constructor(limit: number) {
+    this.limit = limit
+  }
 
   admit(claimant: Claimant, wanted: number): number {
     if (this.isClosed) return 0

@@ -36,15 +36,17 @@ export function isSuspect({ claim }: Pick<HeldClaim, 'claim'>): boolean {
 export const suspects = new WeakMap<Clock, readonly StoreClaim[]>()
 
 export class Quarantine {
+  readonly context: ClaimContext
+  readonly claimant: Claimant
   #room = Number.POSITIVE_INFINITY
   #ended: PromiseWithResolvers<void> | undefined
   /** A running group that has room for more. A stage claims for few lanes at once, so several claims may fill one group. */
   #open: StoreClaim[] = []
 
-  constructor(
-    readonly context: ClaimContext,
-    readonly claimant: Claimant,
-  ) {}
+  constructor(context: ClaimContext, claimant: Claimant) {
+    this.context = context
+    this.claimant = claimant
+  }
 
   /** How many messages the consumer may claim now. */
   get room(): number {

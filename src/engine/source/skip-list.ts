@@ -9,15 +9,18 @@ import { canSkipKeys, type FullKeys, isEmpty, type RoomListener } from './full-k
 import type { Claimant } from './throttles.ts'
 
 export class SkipList implements RoomListener {
+  readonly context: ClaimContext
+  readonly steps: readonly FullKeys[]
+  readonly claimant: Claimant
   /** The skipped keys for which the claim loop waits. */
   #awaited: readonly string[] = []
   #keys: ReadonlySet<string> = new Set()
 
-  constructor(
-    readonly context: ClaimContext,
-    readonly steps: readonly FullKeys[],
-    readonly claimant: Claimant,
-  ) {}
+  constructor(context: ClaimContext, steps: readonly FullKeys[], claimant: Claimant) {
+    this.context = context
+    this.steps = steps
+    this.claimant = claimant
+  }
 
   /** The `skipKeys` of the next claim. */
   next(): readonly string[] | undefined {

@@ -10,13 +10,14 @@ import type { Limit, Meter } from '../observe/meter.ts'
 import { obstacleOf } from './prefetch-obstacle.ts'
 
 export class SourceMeter {
+  readonly meter: Meter
+  readonly context: ClaimContext
   #queue: 'backlog' | 'empty' | 'limited' = 'backlog'
   #claims = 0
 
-  constructor(
-    readonly meter: Meter,
-    readonly context: ClaimContext,
-  ) {
+  constructor(meter: Meter, context: ClaimContext) {
+    this.meter = meter
+    this.context = context
     this.#update()
   }
 

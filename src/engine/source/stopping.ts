@@ -47,6 +47,8 @@ export function whenStopsHaveEnded(clock: Clock): Promise<unknown> {
 type Phase = 'drainMs' | 'graceMs'
 
 export class Stopping {
+  readonly context: ClaimContext
+  readonly calls: ClaimCalls
   readonly #bounds: Record<Phase, number>
   #deadline = Number.POSITIVE_INFINITY
   #phase: Phase | undefined
@@ -55,10 +57,12 @@ export class Stopping {
   #endWait: (() => void) | undefined
 
   constructor(
-    readonly context: ClaimContext,
-    readonly calls: ClaimCalls,
+    context: ClaimContext,
+    calls: ClaimCalls,
     { drainMs = context.options.drainMs, graceMs = context.options.graceMs }: StopOptions,
   ) {
+    this.context = context
+    this.calls = calls
     this.#bounds = { drainMs, graceMs }
     this.#shortenDeadline()
   }

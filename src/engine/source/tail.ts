@@ -15,6 +15,9 @@ import type { Scope } from './scope.ts'
 export type Origin = Pick<HeldClaim, 'queue' | 'options' | 'reporter'>
 
 export class Tail {
+  readonly kind: 'handler' | 'operators'
+  /** The `tail` of its border gets the values of this one. */
+  readonly scope: Scope
   /** `undefined` until the tail is active. */
   origin: Origin | undefined
   /** A stop begins. The promise resolves when the sources of the flow have ended: with true, unless they were cut. */
@@ -35,11 +38,9 @@ export class Tail {
   /** Each handler that has begun before this tail emits ends. The branches of a router can differ in that. */
   #getsOnlyEnds = true
 
-  constructor(
-    readonly kind: 'handler' | 'operators',
-    /** The `tail` of its border gets the values of this one. */
-    readonly scope: Scope,
-  ) {
+  constructor(kind: 'handler' | 'operators', scope: Scope) {
+    this.kind = kind
+    this.scope = scope
     scope.tails.add(this)
   }
 

@@ -7,11 +7,14 @@ import type { Clock, Timer } from '../../contract/runtime/clock.ts'
 import type { AnyQueue } from '../store/open-queue.ts'
 
 export class Waiter {
+  readonly queue: AnyQueue
   #resumed: PromiseWithResolvers<void> | undefined
   #hasUnusedHint = false
   #timer: Timer | undefined
 
-  constructor(readonly queue: AnyQueue) {}
+  constructor(queue: AnyQueue) {
+    this.queue = queue
+  }
 
   get clock(): Clock {
     return this.queue.clock

@@ -21,6 +21,8 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
 }
 
 export class Workload {
+  readonly onEnd: () => void
+  readonly settled: SettledWork
   /** Set from the stop on: the reason with which signals abort. */
   stopReason: CancelledError | undefined
   /** Set while releasing: how long a settlement that begins now may wait for the store. */
@@ -37,10 +39,10 @@ export class Workload {
   #cleanUps = 0
 
   /** Calls `onEnd` whenever a claim or a handler has ended. */
-  constructor(
-    readonly onEnd: () => void,
-    readonly settled: SettledWork,
-  ) {}
+  constructor(onEnd: () => void, settled: SettledWork) {
+    this.onEnd = onEnd
+    this.settled = settled
+  }
 
   get isOpen(): boolean {
     return this.#phase === 'open'

@@ -27,9 +27,12 @@ export function fingerprintOf(index: number, item: unknown): number {
 
 /** Hashes the items of one delivery. */
 export class Fingerprints {
+  readonly formula: 1 | 2
   readonly #large = new LargeValues()
 
-  constructor(readonly formula: 1 | 2) {}
+  constructor(formula: 1 | 2) {
+    this.formula = formula
+  }
 
   /** Throws as `fingerprintOf` does. */
   of(index: number, item: unknown): number {
@@ -74,11 +77,14 @@ function roomAfter(value: unknown, room: number, depth: number): number {
 
 /** Two multiplicative hashes of 32 bits. */
 class Hash {
+  readonly large: LargeValues | undefined
   #low = 1
   #high = 2
 
   /** Only formula 2 has `large`. */
-  constructor(readonly large: LargeValues | undefined) {}
+  constructor(large: LargeValues | undefined) {
+    this.large = large
+  }
 
   add(value: unknown, depth: number): this {
     const isInner = depth > 0 && (typeof value === 'string' || (typeof value === 'object' && value !== null))

@@ -19,9 +19,12 @@ const WANTED = { isWanted: true }
 const bytesOf = new WeakMap<Claim, number>()
 
 export class PartResults {
+  readonly whole: HeldClaim
   #byIndex: unknown[] = []
 
-  constructor(readonly whole: HeldClaim) {}
+  constructor(whole: HeldClaim) {
+    this.whole = whole
+  }
 
   add({ index, isSplit }: PartClaim, result: unknown): void {
     if (index < 0) return

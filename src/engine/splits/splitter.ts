@@ -23,6 +23,10 @@ interface Outlet {
 
 /** The time limit runs only while the splitter waits for an item. */
 export class Splitter {
+  readonly items: ItemReader
+  readonly parts: Parts
+  readonly outlet: Outlet
+  readonly limit: TimeLimit | undefined
   #isIdle = false
   /** Stays true if the iterator throws. Such an iterator has closed itself. */
   #isReading = false
@@ -30,12 +34,11 @@ export class Splitter {
   #yieldedAt: number
   #timeToLive: TimeToLive | undefined
 
-  constructor(
-    readonly items: ItemReader,
-    readonly parts: Parts,
-    readonly outlet: Outlet,
-    readonly limit: TimeLimit | undefined,
-  ) {
+  constructor(items: ItemReader, parts: Parts, outlet: Outlet, limit: TimeLimit | undefined) {
+    this.items = items
+    this.parts = parts
+    this.outlet = outlet
+    this.limit = limit
     this.#yieldedAt = this.#clock.now()
   }
 

@@ -33,13 +33,15 @@ type Changed<R> = Called<DeliveryHandle<R>>
 
 /** One subscription of the operator. */
 export class LoneStep<T, R, A> extends Step<string> {
+  readonly compute: Compute<T, A>
+  readonly apply: Apply<T, R, A>
   readonly policiesBehind: Policies
 
   constructor(
     name: string,
     scope: Scope,
-    readonly compute: Compute<T, A>,
-    readonly apply: Apply<T, R, A>,
+    compute: Compute<T, A>,
+    apply: Apply<T, R, A>,
     { buffersResults }: { readonly buffersResults: boolean },
   ) {
     const { wantsOrder, step } = scope.demand
@@ -48,6 +50,8 @@ export class LoneStep<T, R, A> extends Step<string> {
     const stage = wantsOrder ? ({ order: 'ordered' } as const) : undefined
     const cooldowns = stage && buffersResults ? new OrderedCooldowns() : new StepCooldowns(stage)
     super(undefined, name, undefined, site, cooldowns)
+    this.compute = compute
+    this.apply = apply
     this.policiesBehind = scope.policies
   }
 
@@ -69,19 +73,19 @@ export class LoneStep<T, R, A> extends Step<string> {
 }
 
 class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
+  public delivery: DeliveryHandle<T>
+  readonly index: number
   declare readonly step: LoneStep<T, R, A>
 
-  constructor(
-    step: LoneStep<T, R, A>,
-    public delivery: DeliveryHandle<T>,
-    readonly index: number,
-  ) {
+  constructor(step: LoneStep<T, R, A>, delivery: DeliveryHandle<T>, index: number) {
     // The copy is too costly for each call, so only an `outlastOutages` downstream is worth it.
     const { policiesBehind } = step
     super(
       [policiesBehind.outages && !delivery.policies.outages ? withPolicies(delivery, policiesBehind) : delivery],
       step,
     )
+    this.delivery = delivery
+    this.index = index
   }
 
   run(): Changed<R> {

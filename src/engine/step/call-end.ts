@@ -48,9 +48,12 @@ export function tellCircuits(members: Deliveries): void {
 
 /** A class, so that V8 does not pretenure it. */
 class Success implements CallEnd {
+  readonly succeeded: Deliveries
   readonly as = 'succeeded'
   readonly errors = NONE
-  constructor(readonly succeeded: Deliveries) {}
+  constructor(succeeded: Deliveries) {
+    this.succeeded = succeeded
+  }
 }
 
 function endOfReturn(members: Deliveries, returned = new MemberErrors()): CallEnd {

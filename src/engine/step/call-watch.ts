@@ -10,18 +10,22 @@ import type { Step } from './step.ts'
 import type { TimeLimit } from './time-limit.ts'
 
 export class CallWatch {
+  readonly deliveries: Deliveries
+  readonly step: Step
+  readonly outlastsOutages: boolean
+  readonly timer: LaneTimer | undefined
   /** How many calls have begun. */
   calls = 0
   /** The callbacks for the end of the running call. */
   #listeners: ((end: CallEnd) => void)[] | undefined
   #isInCall = false
 
-  constructor(
-    readonly deliveries: Deliveries,
-    readonly step: Step,
-    readonly outlastsOutages: boolean,
-    readonly timer: LaneTimer | undefined,
-  ) {}
+  constructor(deliveries: Deliveries, step: Step, outlastsOutages: boolean, timer: LaneTimer | undefined) {
+    this.deliveries = deliveries
+    this.step = step
+    this.outlastsOutages = outlastsOutages
+    this.timer = timer
+  }
 
   begin(members: Deliveries): void {
     // A call that starts another one has had its result discarded.

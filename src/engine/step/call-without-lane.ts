@@ -9,12 +9,14 @@ import type { HeldClaim } from '../claim/held-claim.ts'
 import { Listener } from '../claim/listener.ts'
 
 export class CallWithoutLane {
+  readonly held: HeldClaim
   #hasEnded = false
   /** False under `autoAck`, if an RxJS operator upstream has got the message first. */
   readonly #wasHeld: boolean
   #stopWaiting: (() => void) | undefined
 
-  constructor(readonly held: HeldClaim) {
+  constructor(held: HeldClaim) {
+    this.held = held
     const { handlers } = held
     this.#wasHeld = held.isHeld
     handlers.isInLoneCall = true

@@ -11,12 +11,14 @@ import type { Inputs } from './payloads/inputs.ts'
 export type End<R> = [delivery: AnyDelivery, as: SettledAs, value: R | undefined, error: unknown]
 
 export class Endings<R> {
+  readonly inputs: Inputs
+  readonly onSettled: ((...end: End<R>) => void) | undefined
   #reported: Set<AnyDelivery> | undefined
 
-  constructor(
-    readonly inputs: Inputs,
-    readonly onSettled: ((...end: End<R>) => void) | undefined,
-  ) {}
+  constructor(inputs: Inputs, onSettled: ((...end: End<R>) => void) | undefined) {
+    this.inputs = inputs
+    this.onSettled = onSettled
+  }
 
   /** Resolves when all have ended. */
   settleAll(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {

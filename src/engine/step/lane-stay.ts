@@ -8,6 +8,7 @@ import type { TimeLimit } from './time-limit.ts'
 import type { Work } from './work.ts'
 
 export class LaneStay {
+  readonly work: Work<unknown, never>
   isGivenUp = false
   /** The function has ended, and all settlements are on their way. */
   isSettling = false
@@ -18,7 +19,9 @@ export class LaneStay {
   #hasLeft = false
   #endsWithoutLane: (() => void)[] | undefined
 
-  constructor(readonly work: Work<unknown, never>) {}
+  constructor(work: Work<unknown, never>) {
+    this.work = work
+  }
 
   /** Calls `free` when the lane is free again. */
   begin(free: () => void): void {

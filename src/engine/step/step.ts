@@ -21,6 +21,13 @@ export interface CallObserver {
 
 /** A stage, a handler, or a function without lanes. `Stage` is the name of the operator. A handler has none. */
 export class Step<Stage extends string | undefined = string | undefined> {
+  /** The option `name`. */
+  readonly name: string | undefined
+  readonly stage: Stage
+  /** Only while the sink wants reports. */
+  readonly outcomes?: Outcomes | undefined
+  readonly site?: StepSite | undefined
+  readonly cooldowns: StepCooldowns
   readonly callObservers: CallObserver[] = []
   readonly failedBatches = new FailedBatches()
   readonly interruptedRetries = new InterruptedRetries()
@@ -35,14 +42,17 @@ export class Step<Stage extends string | undefined = string | undefined> {
   emptiesArrays = false
 
   constructor(
-    /** The option `name`. */
-    readonly name: string | undefined,
-    readonly stage: Stage,
-    /** Only while the sink wants reports. */
-    readonly outcomes?: Outcomes,
-    readonly site?: StepSite,
-    readonly cooldowns = new StepCooldowns(undefined),
+    name: string | undefined,
+    stage: Stage,
+    outcomes?: Outcomes,
+    site?: StepSite,
+    cooldowns = new StepCooldowns(undefined),
   ) {
+    this.name = name
+    this.stage = stage
+    this.outcomes = outcomes
+    this.site = site
+    this.cooldowns = cooldowns
     this.expectsRepeats = cooldowns.expectsRepeats
   }
 

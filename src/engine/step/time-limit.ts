@@ -14,14 +14,15 @@ const UNREF = { unref: true }
 
 /** The abort of one call for one claim. */
 export class Run {
+  readonly held: HeldClaim
+  readonly limit: TimeLimit
   #reason: unknown
   #lazySignal: LazySignal | undefined
   readonly #turn: number
 
-  constructor(
-    readonly held: HeldClaim,
-    readonly limit: TimeLimit,
-  ) {
+  constructor(held: HeldClaim, limit: TimeLimit) {
+    this.held = held
+    this.limit = limit
     this.#turn = held.handlers.turn
   }
 
@@ -53,6 +54,9 @@ export class Run {
  * `graceMs` to end by itself.
  */
 export class TimeLimit {
+  readonly timeoutMs: number
+  /** The messages and parts for which the step has had a `RetryAfter` after the time was up. */
+  readonly lateRefusals: RecentMap<string, true>
   /** Set when the time was up. */
   error: HandlerTimeoutError | undefined
   isGraceOver = false
@@ -68,13 +72,14 @@ export class TimeLimit {
   #mayRefuseLate: boolean | undefined
 
   constructor(
-    readonly timeoutMs: number,
+    timeoutMs: number,
     { held }: DeliveryHandle<unknown>,
     /** All deliveries of the lane. In the search of a batch, some only wait for this call. */
     inLane: Deliveries,
-    /** The messages and parts for which the step has had a `RetryAfter` after the time was up. */
-    readonly lateRefusals: RecentMap<string, true>,
+    lateRefusals: RecentMap<string, true>,
   ) {
+    this.timeoutMs = timeoutMs
+    this.lateRefusals = lateRefusals
     this.#held = held
     for (const { root } of inLane) this.#leases.push(root.lease)
     this.#timer = this.#begin()

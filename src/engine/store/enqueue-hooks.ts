@@ -21,23 +21,23 @@ type Store = (passed: Entries) => Promise<Enqueued[]>
 
 /** The stored form of a payload whose codec is not JSON, with its value for middleware. */
 export class Decoded extends Encoded {
-  constructor(
-    bytes: Uint8Array,
-    readonly value: unknown,
-  ) {
+  readonly value: unknown
+
+  constructor(bytes: Uint8Array, value: unknown) {
     super(bytes)
+    this.value = value
   }
 }
 
 class HookCall implements EnqueueCall {
+  readonly entries: Entries
+  readonly cause: EnqueueCall['cause']
   readonly queue: string
   readonly #target: HookedQueue
 
-  constructor(
-    target: HookedQueue,
-    readonly entries: Entries,
-    readonly cause: EnqueueCall['cause'],
-  ) {
+  constructor(target: HookedQueue, entries: Entries, cause: EnqueueCall['cause']) {
+    this.entries = entries
+    this.cause = cause
     this.queue = target.name
     this.#target = target
   }

@@ -47,6 +47,7 @@ export interface Watcher {
 }
 
 export class Hooks {
+  readonly server: ServerAddress | undefined
   readonly enqueue: readonly Hook<'enqueue'>[] | undefined
   readonly work: readonly Hook<'work'>[] | undefined
   readonly stageWork: readonly Hook<'work'>[] | undefined
@@ -57,8 +58,9 @@ export class Hooks {
   constructor(
     middleware: readonly (Middleware & { readonly [WATCHER]?: Watcher })[] | undefined,
     warnings: Warnings,
-    readonly server: ServerAddress | undefined,
+    server: ServerAddress | undefined,
   ) {
+    this.server = server
     const all = middleware ?? []
     this.enqueue = hooksOf(all, 'enqueue')
     this.work = hooksOf(all, 'work')

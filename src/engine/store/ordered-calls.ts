@@ -11,6 +11,7 @@ import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, ty
 
 /** The changes that have not ended, as a list that is linked in both directions. */
 export class OrderedCalls {
+  readonly context: CallContext
   last: OrderedCall<unknown> | undefined
   isStalled = false
   /** Rises whenever a try fails or stays silent. */
@@ -19,7 +20,9 @@ export class OrderedCalls {
   gaveUpAt = Number.NEGATIVE_INFINITY
   #hasLongWaits = false
 
-  constructor(readonly context: CallContext) {}
+  constructor(context: CallContext) {
+    this.context = context
+  }
 
   send<R>(verb: Verb<R>, boundMs: number, signal?: AbortSignal): Promise<R> {
     this.#hasLongWaits ||= boundMs > CALL_BOUND_MS

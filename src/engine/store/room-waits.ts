@@ -13,6 +13,7 @@ const WHOLE_QUEUE = Symbol('the whole queue')
 type Key = string | undefined | typeof WHOLE_QUEUE
 
 export class RoomWaits {
+  readonly clock: Clock
   /** When a call has last found no room. */
   fullAt = Number.NEGATIVE_INFINITY
   /** The calls of each key, the running one first. Each is a function that starts the call if its turn has come. */
@@ -21,7 +22,9 @@ export class RoomWaits {
   /** Until then new calls take their turn before they try. Otherwise they would take all room from the waiting ones. */
   #fullUntil = Number.NEGATIVE_INFINITY
 
-  constructor(readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock
+  }
 
   /** Repeats `send` until it finds room. `send` must reject once the signal has aborted, or the queue is closed. */
   store<R>(keys: readonly Key[], signal: AbortSignal | undefined, send: () => Promise<R>): Promise<R> {

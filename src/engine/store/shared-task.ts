@@ -11,9 +11,12 @@ interface Run {
 }
 
 export class SharedTask {
+  readonly task: (signal: AbortSignal) => Promise<void>
   #run: Run | undefined
 
-  constructor(readonly task: (signal: AbortSignal) => Promise<void>) {}
+  constructor(task: (signal: AbortSignal) => Promise<void>) {
+    this.task = task
+  }
 
   /** Starts the task for callers that may come later. Settles as the task does. */
   start(): Promise<void> {

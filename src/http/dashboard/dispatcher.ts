@@ -50,6 +50,7 @@ interface RoutedCall {
 const READ = { method: 'GET', changes: false } as const
 
 export class Dispatcher {
+  readonly options: DashboardOptions
   readonly #gateway: Gateway
   readonly #queues: StoreQueues
   readonly #monitor: Monitor
@@ -57,7 +58,8 @@ export class Dispatcher {
   readonly #route = routerOf(this.#endpoints().map((endpoint) => [endpoint.path, endpoint]))
   #closed: Promise<void> | undefined
 
-  constructor(readonly options: DashboardOptions) {
+  constructor(options: DashboardOptions) {
+    this.options = options
     this.#gateway = new Gateway(options, options.hidePayloads)
     this.#queues = new StoreQueues({ ...options, ...this.#gateway.shared.options })
     this.#monitor = new Monitor(options.backend)

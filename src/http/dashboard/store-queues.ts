@@ -65,13 +65,16 @@ async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
 }
 
 export class StoreQueues {
+  readonly options: Pick<DashboardOptions, 'backend' | 'middleware'> & { readonly maxQueues: number }
   /** By their names in the store, the one that was unused for longest first. */
   readonly #entries = new Map<string, Entry>()
   readonly #closing = new Set<Promise<unknown>>()
   #connection: QueueDriver | undefined
   #isClosed = false
 
-  constructor(readonly options: Pick<DashboardOptions, 'backend' | 'middleware'> & { readonly maxQueues: number }) {}
+  constructor(options: Pick<DashboardOptions, 'backend' | 'middleware'> & { readonly maxQueues: number }) {
+    this.options = options
+  }
 
   /** A backend disconnects when its last driver closes, so each request would connect anew. */
   stayConnected(): void {

@@ -45,16 +45,17 @@ function signalOf(socket: Socket): AbortSignal {
 }
 
 export class NodeTransport implements Transport {
+  readonly request: Incoming
+  readonly response: ServerResponse
   readonly mayCompress = true
   readonly method: string
   readonly url: string
   readonly headers: Head['headers']
   readonly signal: AbortSignal
 
-  constructor(
-    readonly request: Incoming,
-    readonly response: ServerResponse,
-  ) {
+  constructor(request: Incoming, response: ServerResponse) {
+    this.request = request
+    this.response = response
     this.method = request.method ?? 'GET'
     this.url = request.url ?? '/'
     this.headers = request.headers as Head['headers']

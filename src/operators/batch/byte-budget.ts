@@ -11,11 +11,14 @@ const FIRST_GUESS_BYTES = 250_000
 const SMOOTHING = 1 / 8
 
 export class ByteBudget {
+  readonly batchBytes: number
   #meanBytes: number | undefined
   #fullBytes = 0
   #fullBatches = 0
 
-  constructor(readonly batchBytes: number) {}
+  constructor(batchBytes: number) {
+    this.batchBytes = batchBytes
+  }
 
   /** How many more deliveries probably fit, while so many batches are wanted. */
   roomFor(batches: number): number {

@@ -26,6 +26,9 @@ interface Members {
 }
 
 export class EarlyFlush {
+  readonly clock: Clock
+  readonly limits: FlushLimits
+  readonly flush: () => readonly HeldClaim[]
   /** The consumers and stages that feed the batches. */
   readonly claimants = new Set<Claimant>()
   #timer: Timer | undefined
@@ -35,11 +38,11 @@ export class EarlyFlush {
   readonly #probed = new Map<HeldClaim['queue'], Members>()
 
   /** `flush` returns the members of the batches that were still filling. */
-  constructor(
-    readonly clock: Clock,
-    readonly limits: FlushLimits,
-    readonly flush: () => readonly HeldClaim[],
-  ) {}
+  constructor(clock: Clock, limits: FlushLimits, flush: () => readonly HeldClaim[]) {
+    this.clock = clock
+    this.limits = limits
+    this.flush = flush
+  }
 
   /** `gathered` counts the members of all batches. */
   onMember(held: HeldClaim, gathered: number): void {

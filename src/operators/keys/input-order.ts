@@ -26,6 +26,8 @@ type Outcome<D> = D | undefined | Promise<D | undefined>
 
 /** The results that wait upstream of one subscription of `oneAtATime`. */
 export class EarlyResults implements KeyOrder {
+  readonly keys: KeyFinder
+  readonly onChange: () => void
   readonly overtaking = new Overtaking()
   /** The value of a wait ends that wait. */
   readonly #waiting: WaitingRoom<() => void>
@@ -33,11 +35,9 @@ export class EarlyResults implements KeyOrder {
   #atRisk = 0
   #keptLanes = 0
 
-  constructor(
-    readonly keys: KeyFinder,
-    clock: Clock,
-    readonly onChange: () => void,
-  ) {
+  constructor(keys: KeyFinder, clock: Clock, onChange: () => void) {
+    this.keys = keys
+    this.onChange = onChange
     this.#waiting = new WaitingRoom(clock, { waitsFor: 'limit' })
     this.#alarm = new Alarm(clock, () => this.#waiting.first?.value())
   }
@@ -101,13 +101,15 @@ interface PendingResult {
 
 /** One subscription of a function without lanes. */
 export class InputOrder {
+  readonly order: KeyOrder
+  readonly feedsStage: boolean
   readonly #lastTurns = new Map<unknown, PendingResult>()
 
   /** If the function `feedsStage`, a waiting result cannot give up the request of that stage's lane. */
-  constructor(
-    readonly order: KeyOrder,
-    readonly feedsStage: boolean,
-  ) {}
+  constructor(order: KeyOrder, feedsStage: boolean) {
+    this.order = order
+    this.feedsStage = feedsStage
+  }
 
   /** Call it in input order, with the outcome of each call. */
   keep<D extends AnyDelivery>(input: AnyDelivery, outcome: Outcome<D>): Outcome<D> {

@@ -35,6 +35,9 @@ export interface Level {
 }
 
 export class MergeInput implements ClaimThrottle {
+  readonly share: Share
+  readonly level: Level
+  readonly onChange: (input: MergeInput) => void
   readonly assignsLanes = true
   readonly reader: Reader<DeliveryHandle<unknown>>
   readonly age = new Age()
@@ -69,10 +72,13 @@ export class MergeInput implements ClaimThrottle {
   /** Calls `onChange` when it wants lanes, or gives some back. */
   constructor(
     read: (throttle: ClaimThrottle) => Reader<unknown>,
-    readonly share: Share,
-    readonly level: Level,
-    readonly onChange: (input: MergeInput) => void,
+    share: Share,
+    level: Level,
+    onChange: (input: MergeInput) => void,
   ) {
+    this.share = share
+    this.level = level
+    this.onChange = onChange
     this.turn = 1 / share.weight
     this.reader = read(this) as Reader<DeliveryHandle<unknown>>
   }

@@ -13,6 +13,8 @@ const AFTER_ERROR_MS = 500
 const MAX_SPENT = 16
 
 export class Booker {
+  readonly store: LimitStore
+  readonly gates: readonly RateGate[]
   /** Grows whenever this process hears of a cooldown, which voids the grants of earlier epochs. */
   epoch = 0
   /** The end of the cooldown, by the store's last answer. */
@@ -26,11 +28,9 @@ export class Booker {
   #refusals = 0
   #lastWish: Wish | undefined
 
-  constructor(
-    readonly store: LimitStore,
-    key: string | undefined,
-    readonly gates: readonly RateGate[],
-  ) {
+  constructor(store: LimitStore, key: string | undefined, gates: readonly RateGate[]) {
+    this.store = store
+    this.gates = gates
     this.#key = bookKeyOf(key)
   }
 

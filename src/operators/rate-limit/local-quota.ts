@@ -6,10 +6,12 @@ import type { Quota } from '../../engine/step/rates/rate-charges.ts'
 import { RateWindow, type Terms, wake } from '../../engine/step/rates/rate-window.ts'
 
 export class LocalQuota implements Quota {
+  readonly terms: Terms
   readonly passes: RateWindow
   readonly calls: RateWindow
 
-  constructor(readonly terms: Terms) {
+  constructor(terms: Terms) {
+    this.terms = terms
     this.passes = new RateWindow(terms, 'even')
     this.calls = new RateWindow(terms, 'free')
   }

@@ -52,15 +52,18 @@ export function chunkOf(cost: number, most: number): number {
 }
 
 export class Permits {
+  readonly terms: Terms
+  readonly booker: Booker
+  readonly shared?: SharedValidity | undefined
   #held: HeldPermit | undefined
   #last: Pick<HeldPermit, 'used' | 'endsAt'> = { used: 0, endsAt: 0 }
   #validMs = MIN_VALID_MS
 
-  constructor(
-    readonly terms: Terms,
-    readonly booker: Booker,
-    readonly shared?: SharedValidity,
-  ) {}
+  constructor(terms: Terms, booker: Booker, shared?: SharedValidity) {
+    this.terms = terms
+    this.booker = booker
+    this.shared = shared
+  }
 
   /** How long a call must wait. `waiting` counts the calls in line. */
   delayMs(cost: number, now: number, waiting: number): number {

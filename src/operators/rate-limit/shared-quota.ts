@@ -15,6 +15,8 @@ import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.ts'
 const TURN_WITHIN_MS = 2_000
 
 export class SharedQuota implements Quota {
+  readonly terms: Terms
+  readonly store: LimitStore
   readonly passes: RateGate
   readonly calls: RateGate
   readonly passesAsCalls: RateGate
@@ -25,11 +27,9 @@ export class SharedQuota implements Quota {
   #dueAt = Number.NEGATIVE_INFINITY
   #pacesAloneUntil = Number.NEGATIVE_INFINITY
 
-  constructor(
-    readonly terms: Terms,
-    readonly store: LimitStore,
-    key: string | undefined,
-  ) {
+  constructor(terms: Terms, store: LimitStore, key: string | undefined) {
+    this.terms = terms
+    this.store = store
     const untilTurn = (cost: number, now: number): number => this.#msUntilTurn(cost, now)
     const untilPermit = (cost: number, now: number): number => permits.delayMs(cost, now, this.calls.line.size)
     const untilBoth = (cost: number, now: number): number => untilTurn(cost, now) || untilPermit(cost, now)

@@ -90,15 +90,17 @@ export function policyOperator(
 }
 
 class TransformReader<T, R> implements Reader<R> {
+  readonly source: Reader<T>
+  readonly change: Change<T, R>
   #index = 0
   /** How many calls of `next()` wait for an async change. */
   #changing = 0
   #allChanged: PromiseWithResolvers<void> | undefined
 
-  constructor(
-    readonly source: Reader<T>,
-    readonly change: Change<T, R>,
-  ) {}
+  constructor(source: Reader<T>, change: Change<T, R>) {
+    this.source = source
+    this.change = change
+  }
 
   get hasCredit(): boolean | undefined {
     return this.source.hasCredit

@@ -17,6 +17,7 @@ const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 
 export class BurstPacer {
+  readonly target: AnyQueue
   readonly #length = new BurstRoom()
   readonly #bytes = new BurstRoom()
   #savedCalls = 0
@@ -24,7 +25,9 @@ export class BurstPacer {
   /** The duration of the last burst. Near the bound a burst is small, and takes about as long as a call with one part. */
   #callMs = 0
 
-  constructor(readonly target: AnyQueue) {}
+  constructor(target: AnyQueue) {
+    this.target = target
+  }
 
   /** How many of these messages the next call takes. 0: they go one by one. Never rejects. */
   async nextSize(messages: readonly NewMessage[], isWanted: () => boolean): Promise<number> {

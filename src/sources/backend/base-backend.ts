@@ -150,13 +150,15 @@ printAs<Backend>(BaseBackend, 'Backend', ({ name, server }) => ({ name, server }
 
 /** The part of a driver that is the same for all stores. */
 export abstract class BaseDriver {
+  readonly queue: string
+  readonly backend: BaseBackend
   readonly #closed = new Subject<void>()
   #isOpen = true
 
-  constructor(
-    readonly queue: string,
-    readonly backend: BaseBackend,
-  ) {}
+  constructor(queue: string, backend: BaseBackend) {
+    this.queue = queue
+    this.backend = backend
+  }
 
   arrivals(): Observable<Hint> {
     const error = this.closedError()

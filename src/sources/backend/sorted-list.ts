@@ -10,13 +10,16 @@ const CAPACITY = 256
  * move, whatever the length of the list: the items are in sorted chunks of limited size.
  */
 export class SortedList<T> {
+  readonly compare: Compare<T>
   /** Only the single chunk of an empty list has no items. */
   readonly #chunks: T[][] = [[]]
   /** How many slots at the start of the first chunk are vacant. `shift()` would move the whole chunk for each item. */
   #vacant = 0
   #size = 0
 
-  constructor(readonly compare: Compare<T>) {}
+  constructor(compare: Compare<T>) {
+    this.compare = compare
+  }
 
   get size(): number {
     return this.#size

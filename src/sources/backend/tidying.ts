@@ -25,9 +25,12 @@ export interface TidiedStore {
 }
 
 export class Tidying {
+  readonly store: TidiedStore
   #dueAt = REAL_CLOCK.now() + MIN_PAUSE_MS
 
-  constructor(readonly store: TidiedStore) {}
+  constructor(store: TidiedStore) {
+    this.store = store
+  }
 
   beginIfDue(): void {
     if (REAL_CLOCK.now() >= this.#dueAt) void inBackground(() => this.#round())

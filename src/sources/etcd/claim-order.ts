@@ -8,14 +8,16 @@
 import type { Clock } from '../../contract/runtime/clock.ts'
 
 export class ClaimOrder {
+  readonly own: string
+  readonly clock: Clock
   /** The processes that have claimed, the one with the oldest claim first. */
   #holders: readonly string[] = []
   #fence = 0
 
-  constructor(
-    readonly own: string,
-    readonly clock: Clock,
-  ) {}
+  constructor(own: string, clock: Clock) {
+    this.own = own
+    this.clock = clock
+  }
 
   /** Records a change that `holder` has made. The change was a claim if the fence has risen. */
   update(holder: string, fence: number): void {

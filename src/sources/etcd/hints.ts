@@ -22,6 +22,9 @@ const RESTART_MS = 500
 const BRIEF_WATCH_MS = 1_000
 
 export class EtcdHints {
+  readonly client: () => EtcdClient
+  readonly store: Store
+  readonly clock: Clock
   readonly board = new HintBoard()
   readonly stream: Observable<Hint>
   #listeners = 0
@@ -34,11 +37,10 @@ export class EtcdHints {
   #stopWatch: (() => void) | undefined
   #restartTimer: Timer | undefined
 
-  constructor(
-    readonly client: () => EtcdClient,
-    readonly store: Store,
-    readonly clock: Clock,
-  ) {
+  constructor(client: () => EtcdClient, store: Store, clock: Clock) {
+    this.client = client
+    this.store = store
+    this.clock = clock
     this.#order = new ClaimOrder(store.holder, clock)
     this.stream = new Observable((listener) => this.#join(listener))
   }

@@ -53,14 +53,17 @@ function checkMsOf({ ttlMs }: KeptLease): number {
 }
 
 export class Leases {
+  readonly client: () => EtcdClient
+  readonly clock: Clock
+  readonly onState: (state: LeaseState) => void
   readonly #live = new Map<string, KeptLease>()
   #hasLost = false
 
-  constructor(
-    readonly client: () => EtcdClient,
-    readonly clock: Clock,
-    readonly onState: (state: LeaseState) => void,
-  ) {}
+  constructor(client: () => EtcdClient, clock: Clock, onState: (state: LeaseState) => void) {
+    this.client = client
+    this.clock = clock
+    this.onState = onState
+  }
 
   isOwn(id: string): boolean {
     return this.#live.has(id)

@@ -28,6 +28,7 @@ const MAX_TXN_MS = 50
 const FREQUENT = { conflicts: 3, apartMs: 250 }
 
 export class WaitList {
+  readonly clock: Clock
   /** Whether a watch shows when other processes write. Without it a process cannot wait for the one ahead. */
   isWatched = false
   readonly #prefix: string
@@ -53,11 +54,8 @@ export class WaitList {
   #wait: { readonly end: () => void; readonly ms: number; timer: Timer } | undefined
   #turn: Promise<void> | undefined
 
-  constructor(
-    keys: Keys,
-    holder: string,
-    readonly clock: Clock,
-  ) {
+  constructor(keys: Keys, holder: string, clock: Clock) {
+    this.clock = clock
     this.#prefix = keys.waitList
     this.#own = keys.waitList + holder
   }

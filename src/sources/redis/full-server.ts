@@ -20,10 +20,13 @@ export interface FullStore {
 }
 
 export class FullServer {
+  readonly store: FullStore
   #round: Promise<boolean> | undefined
   #pausedUntil = 0
 
-  constructor(readonly store: FullStore) {}
+  constructor(store: FullStore) {
+    this.store = store
+  }
 
   /** Resolves to whether the enqueue should try again. The enqueues of one moment share a round. Never rejects. */
   async makeRoom(refused: string): Promise<boolean> {

@@ -54,6 +54,9 @@ export function isInMemory({ path }: Pick<Target, 'path'>): boolean {
 }
 
 export class Connection {
+  readonly target: Target
+  readonly durability: Durability
+  readonly warn: Warn
   /** Absent before the first transaction, and for a database in memory. */
   reserve: DiskReserve | undefined
   #statements: Statements | undefined
@@ -64,11 +67,11 @@ export class Connection {
     this.warn('MILLRACE_SQLITE_LONG_READER', `a long reader keeps the log of ${this.target.path} in use. ${remedy}`)
   })
 
-  constructor(
-    readonly target: Target,
-    readonly durability: Durability,
-    readonly warn: Warn,
-  ) {}
+  constructor(target: Target, durability: Durability, warn: Warn) {
+    this.target = target
+    this.durability = durability
+    this.warn = warn
+  }
 
   /** `undefined` while the database is closed, or is in memory. */
   get logPath(): string | undefined {

@@ -44,6 +44,8 @@ interface Board extends HintBoard {
 }
 
 export class SqliteHints {
+  readonly connection: Connection
+  readonly busyTimeoutMs: number
   readonly #boards = new Map<string, Board>()
   readonly #logWatch = new LogWatch(() => this.#lookEarly())
   #timer: NodeJS.Timeout | undefined
@@ -55,10 +57,10 @@ export class SqliteHints {
   /** How far the clock of the host was ahead of that of the timers, at the last commit or poll. */
   #clockOffset: number | undefined
 
-  constructor(
-    readonly connection: Connection,
-    readonly busyTimeoutMs: number,
-  ) {}
+  constructor(connection: Connection, busyTimeoutMs: number) {
+    this.connection = connection
+    this.busyTimeoutMs = busyTimeoutMs
+  }
 
   /** The hints of a queue. While there is a subscriber, a timer polls the file and keeps the process alive. */
   of(queue: string): Observable<Hint> {

@@ -39,6 +39,7 @@ export function dataVersionOf(statements: Statements): unknown {
 }
 
 export class Transaction {
+  readonly statements: Statements
   /** Epoch milliseconds. */
   readonly now: number
   readonly #queues = new Map<string, SqliteQueue>()
@@ -46,10 +47,8 @@ export class Transaction {
   #lastQueues: ReadonlyMap<string, SqliteQueue> | undefined
 
   /** `last` is the last commit on a connection that no other code uses. If no other connection has written since, its queues are up to date. */
-  constructor(
-    readonly statements: Statements,
-    last?: Transaction,
-  ) {
+  constructor(statements: Statements, last?: Transaction) {
+    this.statements = statements
     this.#dataVersion = dataVersionOf(statements)
     this.#lastQueues =
       last?.statements === statements && last.#dataVersion === this.#dataVersion ? last.#queues : undefined

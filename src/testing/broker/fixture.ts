@@ -43,14 +43,16 @@ const POLLS = 20
  * that message has come too early by the wall clock.
  */
 export class Probe {
+  readonly fixture: BrokerFixture
+  readonly leaseMs: number
+  readonly spanMs: number
   readonly broker: Broker
   readonly #stop = new AbortController()
 
-  constructor(
-    readonly fixture: BrokerFixture,
-    readonly leaseMs: number,
-    readonly spanMs: number,
-  ) {
+  constructor(fixture: BrokerFixture, leaseMs: number, spanMs: number) {
+    this.fixture = fixture
+    this.leaseMs = leaseMs
+    this.spanMs = spanMs
     this.broker = fixture.broker
   }
 

@@ -35,6 +35,7 @@ class Hang {
 }
 
 export class Link {
+  readonly target: BrokerAddress
   bytesPerMs = Number.POSITIVE_INFINITY
   readonly #server = createServer({ noDelay: true }, (client) => this.#connect(client))
   readonly #sockets = new Set<Socket>()
@@ -42,7 +43,9 @@ export class Link {
   /** When the link has carried all pieces so far. All connections share its rate. */
   #freeAt = 0
 
-  constructor(readonly target: BrokerAddress) {}
+  constructor(target: BrokerAddress) {
+    this.target = target
+  }
 
   /** Fulfils with the port, on 127.0.0.1. */
   async listen(): Promise<number> {

@@ -29,6 +29,9 @@ export function stepIn(workflow: string, step: string): string {
 }
 
 export class Attempt {
+  readonly host: AttemptHost
+  readonly id: string
+  readonly isUndo: boolean
   readonly step: string
   /** How the code under test has ended. */
   end: 'returned' | { readonly error: unknown } | undefined
@@ -39,11 +42,10 @@ export class Attempt {
   #effects = 0
   #lastTimerAt = 0
 
-  constructor(
-    readonly host: AttemptHost,
-    readonly id: string,
-    readonly isUndo: boolean,
-  ) {
+  constructor(host: AttemptHost, id: string, isUndo: boolean) {
+    this.host = host
+    this.id = id
+    this.isUndo = isUndo
     this.step = stepOf(id)
   }
 

@@ -28,14 +28,13 @@ const FRAMES_TO_FAKE = 3
 
 /** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
 class ScopedTime extends VirtualTime {
+  readonly onTimer: () => void
   /** Each process has its own clock here, and a global timer would not end with its process. */
   protected override readonly replacesNodeTimers = false
 
-  constructor(
-    startAt: number,
-    readonly onTimer: () => void,
-  ) {
+  constructor(startAt: number, onTimer: () => void) {
     super(HORIZON_MS, startAt)
+    this.onTimer = onTimer
   }
 
   override schedule<T>(work: (this: SchedulerAction<T>, state?: T) => void, delayMs = 0, state?: T): Subscription {
@@ -51,6 +50,8 @@ class ScopedTime extends VirtualTime {
 }
 
 export class World {
+  readonly plan: Plan
+  readonly disturb: (way: Way) => void
   readonly time: VirtualTime
   readonly store: MemoryBackend
   readonly scope: Scope
@@ -73,11 +74,9 @@ export class World {
   #storeCalls = 0
   #events = 0
 
-  constructor(
-    readonly plan: Plan,
-    startAt: number,
-    readonly disturb: (way: Way) => void,
-  ) {
+  constructor(plan: Plan, startAt: number, disturb: (way: Way) => void) {
+    this.plan = plan
+    this.disturb = disturb
     this.pending = plan
     this.time = new ScopedTime(startAt, () => this.#countEvent())
     this.store = new MemoryBackend(this.time)

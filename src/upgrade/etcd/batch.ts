@@ -12,16 +12,17 @@ import { sortKeyOf } from '../../sources/lifecycle/order.ts'
 import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from './old-format.ts'
 
 export class Batch {
+  readonly keys: Keys
+  readonly before: Head
   /** Only collects writes, so it needs no holder and no leases. */
   readonly plan = new Plan(new Known(), '', undefined as never, false, 0, 0)
   readonly #counters: Counters
   readonly #messages: Messages
   readonly #ended: Message[] = []
 
-  constructor(
-    readonly keys: Keys,
-    readonly before: Head,
-  ) {
+  constructor(keys: Keys, before: Head) {
+    this.keys = keys
+    this.before = before
     this.#counters = { ...before.numbers }
     this.#messages = new Messages(keys, this.plan, before.numbers)
   }

@@ -55,13 +55,15 @@ const NEW_HEAD: Head = {
 class LockTaken extends Error {}
 
 export class Conversion {
+  readonly client: EtcdClient
+  readonly keys: Keys
   #head = NEW_HEAD
   #revision = 0
 
-  constructor(
-    readonly client: EtcdClient,
-    readonly keys: Keys,
-  ) {}
+  constructor(client: EtcdClient, keys: Keys) {
+    this.client = client
+    this.keys = keys
+  }
 
   /** Yields after each transaction how many ids it has dealt with. */
   async *run(): AsyncGenerator<number> {

@@ -48,11 +48,14 @@ export async function readStepTroubles({ name, queue }: Records, runs: readonly 
 
 /** Reads the head of each queue only once. */
 class StepReader {
+  readonly backend: Backend
   readonly #queues = new Map<string, OpenQueue<unknown>>()
   readonly #stats = new Map<string, Promise<QueueStats>>()
   readonly #outages = new Map<string, Promise<readonly StoredMessage[]>>()
 
-  constructor(readonly backend: Backend) {}
+  constructor(backend: Backend) {
+    this.backend = backend
+  }
 
   async of(workflow: string, { id, record }: ListedRun, budget = { steps: MAX_STEPS }): Promise<StepTrouble[]> {
     const steps = record.end ? [] : record.steps.filter(hasMessages).slice(0, budget.steps)

@@ -31,17 +31,20 @@ export interface Poll {
 }
 
 export class WatchedRun {
+  readonly records: Records
+  readonly id: string
+  readonly cache: PartCache
   readonly #closing = new AbortController()
   /** The reads of older parts that are on their way. */
   readonly #blocks = new Map<string, Promise<string[]>>()
   #polling: Promise<Poll> | undefined
   #last: Poll | undefined
 
-  constructor(
-    readonly records: Records,
-    readonly id: string,
-    readonly cache: PartCache,
-  ) {}
+  constructor(records: Records, id: string, cache: PartCache) {
+    this.records = records
+    this.id = id
+    this.cache = cache
+  }
 
   /** Fulfils with a poll for a new watcher. An earlier poll serves only if the run was open, because a start or a retry may follow. */
   async firstPoll(): Promise<Poll> {

@@ -6,15 +6,17 @@ import { type Changed, NEVER } from '../stored/events.ts'
 import type { History } from '../stored/history.ts'
 
 export class Changes {
+  readonly history: History
+  readonly earlier: readonly Changes[]
   readonly #answers = new Map<string, boolean>()
   readonly #retired = new Set<string>()
   #newEvents: Changed[] = []
 
   /** `earlier` has the answers that the same code gets before each retry of the run. */
-  constructor(
-    readonly history: History,
-    readonly earlier: readonly Changes[],
-  ) {}
+  constructor(history: History, earlier: readonly Changes[]) {
+    this.history = history
+    this.earlier = earlier
+  }
 
   /** `position` is that of the last event which the function has got. Code that has continued from there has left a later trace. */
   answer(name: string, position: number): boolean {

@@ -12,11 +12,14 @@ interface Wait {
 }
 
 export class TakenValues {
+  readonly promises: FunctionPromises
   /** The waits that are open, or whose value the function has not used yet. */
   readonly #waits = new Map<string, Wait>()
   readonly #latestByValueName = new Map<string, string>()
 
-  constructor(readonly promises: FunctionPromises) {}
+  constructor(promises: FunctionPromises) {
+    this.promises = promises
+  }
 
   onWait(call: Call, promise: Promise<unknown>): void {
     const link = this.promises.follow(promise)

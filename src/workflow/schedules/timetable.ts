@@ -20,10 +20,12 @@ export interface Period {
 const MAX_PERIODS = 16
 
 export class Timetable {
+  readonly periods: readonly Period[]
   readonly #slots: readonly NextSlot[]
 
   /** `periods` has the oldest first. */
-  constructor(readonly periods: readonly Period[]) {
+  constructor(periods: readonly Period[]) {
+    this.periods = periods
     this.#slots = periods.map(({ timing }) => slotsOf(timing))
   }
 

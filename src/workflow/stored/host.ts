@@ -35,12 +35,11 @@ export interface ActivationContext {
 
 /** The message of an activation is a record or a report. Middleware sees the id and the headers of the run in its place. */
 export class RunDelivery extends DeliveryHandle<undefined> {
+  override readonly headers: Readonly<Record<string, string>>
   override readonly id: string = this.key ?? ''
 
-  constructor(
-    { root, renewals, policies }: DeliveryHandle<unknown>,
-    override readonly headers: Readonly<Record<string, string>> = {},
-  ) {
+  constructor({ root, renewals, policies }: DeliveryHandle<unknown>, headers: Readonly<Record<string, string>> = {}) {
     super(root, renewals, undefined, new Passage(policies))
+    this.headers = headers
   }
 }

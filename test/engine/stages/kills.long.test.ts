@@ -40,15 +40,17 @@ const TARGETS: Record<string, () => Promise<Target>> = {
 
 /** The files of one test: in the queue, or acked. */
 class Files {
+  readonly queue: Queue<number>
+  readonly database: PostgresServer
   readonly #unchecked = new Set<number>()
   total = 0
   /** How often a stop or a kill has met a file of which only some rows were written. */
   interrupted = 0
 
-  constructor(
-    readonly queue: Queue<number>,
-    readonly database: PostgresServer,
-  ) {}
+  constructor(queue: Queue<number>, database: PostgresServer) {
+    this.queue = queue
+    this.database = database
+  }
 
   async refill(): Promise<void> {
     const added = range(BACKLOG - this.#unchecked.size).map(() => this.total++)

@@ -37,6 +37,10 @@ const countLocks = ({ requests }: Meter) => requests.filter((text) => /BEGIN(?! 
 let queues = 0
 
 export class Rounds implements AsyncDisposable {
+  readonly site: Site
+  readonly feature: Feature
+  readonly load: Load
+  readonly size: number
   readonly #producer: Queue<string>
   readonly #workers: Queue<string>[]
   /** Each function ends a running job, the oldest first. */
@@ -46,12 +50,11 @@ export class Rounds implements AsyncDisposable {
   #enqueued = 0
   #started = 0
 
-  constructor(
-    readonly site: Site,
-    readonly feature: Feature,
-    readonly load: Load,
-    readonly size: number,
-  ) {
+  constructor(site: Site, feature: Feature, load: Load, size: number) {
+    this.site = site
+    this.feature = feature
+    this.load = load
+    this.size = size
     const name = `fleet-${++queues}`
     const options = { leaseMs: 600_000, onWarning: () => {}, ...feature.queue }
     this.#producer = new Queue(name, { ...options, backend: site.producer })

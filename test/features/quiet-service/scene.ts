@@ -23,6 +23,11 @@ export function unlessLate(error: unknown): undefined {
 }
 
 export class Scene {
+  /** The name of each queue of the scene contains this name. */
+  readonly name: string
+  /** The requests of this backend do not count. */
+  readonly producer: Backend
+  readonly workers: readonly Backend[]
   /** The payloads with which the workers have called `work`. */
   readonly seen: string[] = []
   /** The errors that have ended a worker. */
@@ -33,13 +38,11 @@ export class Scene {
   readonly #stop = new AbortController()
   readonly signal = this.#stop.signal
 
-  constructor(
-    /** The name of each queue of the scene contains this name. */
-    readonly name: string,
-    /** The requests of this backend do not count. */
-    readonly producer: Backend,
-    readonly workers: readonly Backend[],
-  ) {}
+  constructor(name: string, producer: Backend, workers: readonly Backend[]) {
+    this.name = name
+    this.producer = producer
+    this.workers = workers
+  }
 
   /** The handler of all workers. A payload says what its handler does. */
   readonly work = async (payload: string): Promise<string> => {

@@ -4,6 +4,8 @@ import { type Group, Scene } from './scene.ts'
 
 /** Runs the cases of a group on two backends behind one meter, and keeps their bill. */
 export class Site {
+  readonly group: Group
+  readonly name: string
   readonly scenes = new Map<string, Scene>()
   /** The bill of `count`: the real time, the requests, and the new connections. */
   seconds = 0
@@ -12,10 +14,10 @@ export class Site {
   #meter: Meter | undefined
   #workers: Backend[] = []
 
-  constructor(
-    readonly group: Group,
-    readonly name: string,
-  ) {}
+  constructor(group: Group, name: string) {
+    this.group = group
+    this.name = name
+  }
 
   /** Fulfils when the workers of all cases wait. */
   async start(meter: Meter, backendAt: (port: number) => Backend, producer: Backend): Promise<void> {

@@ -7,7 +7,11 @@ import { fileOf } from '../../support/splits/kit.ts'
 import { never, untilAborted } from '../../support/stages/calls.ts'
 
 class Row {
-  constructor(readonly id: number) {}
+  readonly id: number
+
+  constructor(id: number) {
+    this.id = id
+  }
 }
 
 it.each([

@@ -17,6 +17,8 @@ export function onFleet(play: (fleet: Fleet) => Promise<void>, seed = 1): Promis
 }
 
 export class Fleet {
+  readonly scheduler: typeof undefined
+  public seed: number
   readonly store = memoryBackend()
   readonly calls: (Call & { readonly key?: unknown })[] = []
   readonly warnings: string[] = []
@@ -26,10 +28,10 @@ export class Fleet {
   readonly network = { tripMs: 2, jitterMs: 0, serviceMs: 0, isDown: false, lostAnswers: 0, requests: 0 }
   #busyUntil = 0
 
-  constructor(
-    readonly scheduler,
-    public seed: number,
-  ) {}
+  constructor(scheduler, seed: number) {
+    this.scheduler = scheduler
+    this.seed = seed
+  }
 
   get now(): number {
     return this.scheduler.frame
@@ -76,12 +78,14 @@ export class Fleet {
 }
 
 export class Worker {
+  readonly fleet: Fleet
   readonly backend: Backend
   readonly #stopping = new AbortController()
   #running: Promise<unknown> | undefined
   #frozen: ReturnType<typeof gate<void>> | undefined
 
-  constructor(readonly fleet: Fleet) {
+  constructor(fleet: Fleet) {
+    this.fleet = fleet
     const { store, scheduler } = fleet
     const skewMs = Math.round((fleet.random() - 0.5) * 600_000)
     const schedule = (work: () => void, ms: number) => {

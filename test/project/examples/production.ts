@@ -38,13 +38,15 @@ export const PROGRAMS = [
 ] as const
 
 class Scene {
+  readonly program: typeof SENDER | typeof IMPORT
   readonly backend = faultyBackend(memoryBackend())
   readonly queue: Queue
   answer: Answer = () => 200
   save = (_rows: string[]): Promise<unknown> => wait(10)
   #running: Promise<unknown> | undefined
 
-  constructor(readonly program: typeof SENDER | typeof IMPORT) {
+  constructor(program: typeof SENDER | typeof IMPORT) {
+    this.program = program
     this.queue = new Queue(program.queue, { backend: this.backend })
   }
 

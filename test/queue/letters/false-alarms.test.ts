@@ -72,7 +72,11 @@ describe.each([false, true])('with all: %s, a letter returns', (all) => {
   it('if its toJSON adds a new stamp at each call', async () => {
     let stamps = 0
     class Order {
-      constructor(readonly amount: number) {}
+      readonly amount: number
+
+      constructor(amount: number) {
+        this.amount = amount
+      }
       toJSON() {
         return { amount: this.amount, stamp: stamps++ }
       }

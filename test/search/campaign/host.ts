@@ -30,16 +30,20 @@ export interface ProcessOrders {
 export type Fault = (random: Random) => Promise<void>
 
 export class Host {
+  readonly stage: Stage
+  readonly label: string
+  readonly seed: number
+  readonly ordersOf: (proxyOf: (port: number) => number) => object
   #proxies: TcpProxy[] = []
   #child: ChildProcess | undefined
   #starts = 0
 
-  constructor(
-    readonly stage: Stage,
-    readonly label: string,
-    readonly seed: number,
-    readonly ordersOf: (proxyOf: (port: number) => number) => object,
-  ) {}
+  constructor(stage: Stage, label: string, seed: number, ordersOf: (proxyOf: (port: number) => number) => object) {
+    this.stage = stage
+    this.label = label
+    this.seed = seed
+    this.ordersOf = ordersOf
+  }
 
   /** The name of the present process. */
   get name(): string {

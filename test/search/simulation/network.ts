@@ -54,6 +54,10 @@ function unavailable(): Error {
 }
 
 export class Link implements Backend {
+  readonly process: Process
+  readonly store: Backend
+  readonly network: Network
+  readonly random: Random
   readonly name = 'simulated'
   readonly features: Backend['features']
   /** The subscriptions to hints. */
@@ -68,12 +72,11 @@ export class Link implements Backend {
   #isSilent = false
   #connection = 0
 
-  constructor(
-    readonly process: Process,
-    readonly store: Backend,
-    readonly network: Network,
-    readonly random: Random,
-  ) {
+  constructor(process: Process, store: Backend, network: Network, random: Random) {
+    this.process = process
+    this.store = store
+    this.network = network
+    this.random = random
     const { isOrdered, hasExactHints: exactHints, isPipelined: pipelined = isOrdered } = network
     this.features = { ...store.features, multiProcess: true, exactHints, ordered: isOrdered, pipelined }
   }

@@ -48,6 +48,7 @@ interface Member {
 }
 
 export class Play {
+  readonly scenario: Scenario
   readonly history: Entry[] = []
   readonly #members: Member[] = []
   readonly #network: Network
@@ -55,7 +56,8 @@ export class Play {
   readonly #random: Random
   #isOver = false
 
-  constructor(readonly scenario: Scenario) {
+  constructor(scenario: Scenario) {
+    this.scenario = scenario
     const { isOrdered, latencyMs, hasExactHints, noise, finisher } = scenario
     world.reset()
     this.#network = { isOrdered, latencyMs, hasExactHints, loss: 0, lateness: 0, hintLoss: 0 }

@@ -13,11 +13,13 @@ export interface Shape<Scenario> {
 }
 
 export class Scenarios<Scenario> extends fc.Arbitrary<Scenario> {
-  constructor(
-    readonly draw: (random: Random) => Scenario,
-    readonly shape: Shape<Scenario>,
-  ) {
+  readonly draw: (random: Random) => Scenario
+  readonly shape: Shape<Scenario>
+
+  constructor(draw: (random: Random) => Scenario, shape: Shape<Scenario>) {
     super()
+    this.draw = draw
+    this.shape = shape
   }
 
   generate(random: fc.Random): fc.Value<Scenario> {

@@ -16,18 +16,18 @@ const EVENTS_PER_TICK = 64
 const { setImmediate: realImmediate } = timers
 
 export class Process {
+  readonly name: string
+  /** How far its clock is ahead of the store's. */
+  readonly clockOffsetMs: number
   isDead = false
   frozenUntil = 0
   /** The timers that its code has set. */
   readonly timers = new Set<Timer>()
   readonly random: Random
 
-  constructor(
-    readonly name: string,
-    seed: number,
-    /** How far its clock is ahead of the store's. */
-    readonly clockOffsetMs = 0,
-  ) {
+  constructor(name: string, seed: number, clockOffsetMs = 0) {
+    this.name = name
+    this.clockOffsetMs = clockOffsetMs
     this.random = new Random(seed)
   }
 }

@@ -6,6 +6,11 @@ import type { Note } from './history.ts'
 import type { Plan, Script } from './plan.ts'
 
 export class Actor {
+  readonly name: string
+  readonly plan: Plan
+  readonly backend: Backend
+  readonly random: Random
+  readonly note: (note: Note) => void
   /** Stops a running consumer, by its lease. The simulator aims stops at the instants of claims. */
   readonly stoppers = new Map<number, () => void>()
   /** Stops the workers of the workflow, its task and the schedule. */
@@ -13,13 +18,13 @@ export class Actor {
   #count = 0
   #consumers = 0
 
-  constructor(
-    readonly name: string,
-    readonly plan: Plan,
-    readonly backend: Backend,
-    readonly random: Random,
-    readonly note: (note: Note) => void,
-  ) {}
+  constructor(name: string, plan: Plan, backend: Backend, random: Random, note: (note: Note) => void) {
+    this.name = name
+    this.plan = plan
+    this.backend = backend
+    this.random = random
+    this.note = note
+  }
 
   /** A number that this process has not used yet. */
   nextNumber(): number {

@@ -17,16 +17,17 @@ const KEYS = upTo(12).map((n) => `key ${n}`)
 const OPTIONS = { perKey: { concurrency: 1 }, leaseMs: 60_000, onWarning() {} }
 
 class Load {
+  readonly rig: Rig
+  readonly hosts: string[]
   readonly producer: Queue<number>
   readonly #handled = new Map<string, number[]>(KEYS.map((key) => [key, []]))
   readonly #stop = new AbortController()
   #workers: Promise<unknown>[] = []
   #rounds = 0
 
-  constructor(
-    readonly rig: Rig,
-    readonly hosts: string[],
-  ) {
+  constructor(rig: Rig, hosts: string[]) {
+    this.rig = rig
+    this.hosts = hosts
     this.producer = this.#open()
   }
 

@@ -34,6 +34,7 @@ export const forAcme = (trouble) => (delivery) => (delivery.key === 'acme' ? tro
 const USUAL: Plan = { traffic: { none: 2 }, workers: 1, lanes: 4, sink: 'run', call: taking(200) }
 
 export class Deployment {
+  public plan: Plan
   readonly backend = memoryBackend()
   readonly monitor = new Monitor(this.backend)
   readonly queue: Queue<number>
@@ -41,7 +42,8 @@ export class Deployment {
   #working: Promise<unknown>[] = []
   #sent = 0
 
-  constructor(public plan: Plan) {
+  constructor(plan: Plan) {
+    this.plan = plan
     this.queue = new Queue('jobs', { backend: this.backend, consumer: 'w', onWarning: () => {}, ...plan.settings })
   }
 

@@ -63,6 +63,7 @@ let names = 0
 
 /** Its methods are fields, so that a test can name the ones that it needs. */
 export class World {
+  readonly backend: Backend
   /** The payloads that `noting` and `hanging` tasks have got. */
   readonly log: string[] = []
   /** The failures that the workers of workflows have reported. */
@@ -72,7 +73,9 @@ export class World {
   /** The options of a worker that stops with the test. */
   readonly quiet = { onFailure: () => {}, killSignal: this.#stopped.signal }
 
-  constructor(readonly backend: Backend) {}
+  constructor(backend: Backend) {
+    this.backend = backend
+  }
 
   name = (base: string) => `${base}-${process.pid}-${names++}`
 

@@ -12,16 +12,15 @@ export const START = Date.parse('2027-01-01T00:00Z')
 
 /** One application: its schedules, a queue for them, and all that its workers report. */
 export class World {
+  readonly backend: Backend
   readonly schedules: Schedules
   readonly queue: Queue<unknown>
   readonly events: ScheduleEvent[] = []
   readonly failures: Failure[] = []
   readonly warnings: string[] = []
 
-  constructor(
-    readonly backend: Backend,
-    { leaseMs = 30_000, ...options }: Partial<QueueOptions<unknown>> = {},
-  ) {
+  constructor(backend: Backend, { leaseMs = 30_000, ...options }: Partial<QueueOptions<unknown>> = {}) {
+    this.backend = backend
     this.schedules = new Schedules('shop', {
       backend,
       leaseMs,

@@ -7,6 +7,7 @@ import type { Deliveries } from '../../delivery/delivery.ts'
 import type { Box } from './box.ts'
 
 export class AckedCounts {
+  readonly box: Box
   /** The first message that leaves decides: as its delivery, or as another value, such as the result of `map`. */
   leaveAs: 'deliveries' | 'values' | undefined
   /** The box has begun a promise or an inner Observable for a value, as `mergeMap` does. So it is no buffer. */
@@ -14,7 +15,9 @@ export class AckedCounts {
   /** By the owner, because a `merge` may join several consumers. */
   readonly counts = new Map<SettledWork, AckedBuffer>()
 
-  constructor(readonly box: Box) {}
+  constructor(box: Box) {
+    this.box = box
+  }
 
   /** The operator has used the counted messages up, or has dropped them on purpose. */
   get isEmpty(): boolean {

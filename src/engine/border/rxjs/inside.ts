@@ -4,6 +4,8 @@ import { finalizersOf, joined, type Link, mayKeepValues } from './links.ts'
 import { fed, isWait, markFed, markWired } from './wiring.ts'
 
 export class Inside {
+  readonly output: Link
+  readonly boxes: { has(output: Link): boolean }
   /** The last subscriber before each `share` and each user's operator. A search from the output does not get there. */
   hiddenRoots: Set<Link> | undefined
   /** From the output of the operator that has called `handle` last, to the output of the box. */
@@ -12,10 +14,10 @@ export class Inside {
   #innerWaits: readonly (Subscription | undefined)[] = []
 
   /** `boxes` has the outputs at which another box begins. */
-  constructor(
-    readonly output: Link,
-    readonly boxes: { has(output: Link): boolean },
-  ) {}
+  constructor(output: Link, boxes: { has(output: Link): boolean }) {
+    this.output = output
+    this.boxes = boxes
+  }
 
   get innerWait(): Subscription | undefined {
     return this.#innerWaits.find((wait) => wait && !wait.closed)

@@ -13,18 +13,22 @@ import type { Offers } from './offers.ts'
 type Maker = Omit<Offers<unknown>, keyof Reader<unknown>>
 
 export class Offer {
+  readonly claims: readonly HeldClaim[]
+  readonly isBatch: boolean
+  readonly number: number
+  readonly offers: Maker
   /** Several, if it has taken several ways or has come out of another box than it went into. */
   readonly places: Box[] = []
   /** It has left its first box. */
   hasMoved = false
 
   /** `number` counts the offers of one maker, from 1. */
-  constructor(
-    readonly claims: readonly HeldClaim[],
-    readonly isBatch: boolean,
-    readonly number: number,
-    readonly offers: Maker,
-  ) {}
+  constructor(claims: readonly HeldClaim[], isBatch: boolean, number: number, offers: Maker) {
+    this.claims = claims
+    this.isBatch = isBatch
+    this.number = number
+    this.offers = offers
+  }
 
   get isLost(): boolean {
     return this.places.length > 0 && this.places.every(({ hasLostDeliveries }) => hasLostDeliveries)

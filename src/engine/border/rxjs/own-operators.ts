@@ -32,6 +32,7 @@ const undecided = new Ambient<Candidate>()
 
 /** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
 export class BoxSubscription {
+  readonly source?: BaseFlow<unknown> | undefined
   /** The flows that user code has built during the subscribe. */
   readonly built = new Set<BaseFlow<unknown>>()
   readonly #output: Output<unknown>
@@ -41,10 +42,8 @@ export class BoxSubscription {
   /** The latest subscription of a plain observer to `source`. */
   #latest: Pick<Candidate, 'input' | 'output'> | undefined
 
-  constructor(
-    subscriber: Link,
-    readonly source?: BaseFlow<unknown>,
-  ) {
+  constructor(subscriber: Link, source?: BaseFlow<unknown>) {
+    this.source = source
     this.#output = new Output(subscriber)
     whenSinkIsKnown(undefined, () => this.#output.open())
     source?.takers?.add(this)

@@ -18,6 +18,8 @@ import { openSection } from './subscribing.ts'
 import { Unread } from './unread.ts'
 
 export class PushedReader<T> implements Reader<T> {
+  readonly scope: Scope
+  readonly subscribe: (subscriber: Subscriber<T>) => Subscription
   readonly #reading = new Subscription()
   readonly #values = new Channel<T>()
   readonly #unread = new Unread()
@@ -25,10 +27,9 @@ export class PushedReader<T> implements Reader<T> {
   readonly #watchers = new Set<() => void>()
   #box: Box | undefined
 
-  constructor(
-    readonly scope: Scope,
-    readonly subscribe: (subscriber: Subscriber<T>) => Subscription,
-  ) {
+  constructor(scope: Scope, subscribe: (subscriber: Subscriber<T>) => Subscription) {
+    this.scope = scope
+    this.subscribe = subscribe
     scope.inputs?.push(this)
   }
 

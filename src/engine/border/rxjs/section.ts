@@ -39,6 +39,9 @@ export interface Passing {
 }
 
 export class Section {
+  readonly outer: Scope
+  readonly exit: Link
+  readonly reader?: SectionReader | undefined
   readonly tail: Tail
   /** The scope of the flows that feed this section. */
   readonly scope: Scope
@@ -49,11 +52,10 @@ export class Section {
   /** The throws whose error is crossing this section right now. */
   #crossing: Verdict[] = []
 
-  constructor(
-    readonly outer: Scope,
-    readonly exit: Link,
-    readonly reader?: SectionReader,
-  ) {
+  constructor(outer: Scope, exit: Link, reader?: SectionReader) {
+    this.outer = outer
+    this.exit = exit
+    this.reader = reader
     const tail = new Tail('operators', outer)
     const some = (fact: 'isAtWork' | 'holdsResults' | 'isBusy') => () =>
       [...this.boxes.values()].some((box) => box[fact])

@@ -19,13 +19,15 @@ export function starvedError(): PipelineError {
 }
 
 export class StarvedBuffer {
+  readonly findStarved: () => HeldClaim | undefined
+  readonly refuse: (error: PipelineError) => void
   #timer: Timer | undefined
 
   /** `findStarved` returns a message of the operator, for as long as nothing can move. */
-  constructor(
-    readonly findStarved: () => HeldClaim | undefined,
-    readonly refuse: (error: PipelineError) => void,
-  ) {}
+  constructor(findStarved: () => HeldClaim | undefined, refuse: (error: PipelineError) => void) {
+    this.findStarved = findStarved
+    this.refuse = refuse
+  }
 
   /** Call it after each change. */
   update(): void {

@@ -11,6 +11,8 @@ import { releaseNewestFirst } from '../../source/inbox.ts'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.ts'
 
 export class Surplus<T> implements ClaimThrottle {
+  readonly workload: ClaimContext['workload']
+  readonly room: () => number
   readonly values = new Fifo<T>()
   readonly #blocked = new BlockedClaimants()
   /** No claim goes out before these releases are confirmed, or later messages would overtake theirs. */
@@ -19,10 +21,9 @@ export class Surplus<T> implements ClaimThrottle {
   #isClaimOutdated = false
 
   /** `room` returns how many messages the operator may get now. */
-  constructor(
-    readonly workload: ClaimContext['workload'],
-    readonly room: () => number,
-  ) {
+  constructor(workload: ClaimContext['workload'], room: () => number) {
+    this.workload = workload
+    this.room = room
     workload.claimant?.add(this)
   }
 

@@ -38,6 +38,8 @@ interface Window {
 }
 
 export class LookAhead {
+  readonly bounds: Bounds
+  readonly turns: SplitTurns
   readonly #weights = new Map<AnyDelivery, { readonly bytes: number; readonly isAtRisk: boolean }>()
   readonly #windows = new Map<HeldClaim, Window>()
   /** The messages that wait whole, or of which a part waits. */
@@ -46,10 +48,9 @@ export class LookAhead {
   #parts = 0
   #bytes = 0
 
-  constructor(
-    readonly bounds: Bounds,
-    readonly turns: SplitTurns,
-  ) {
+  constructor(bounds: Bounds, turns: SplitTurns) {
+    this.bounds = bounds
+    this.turns = turns
     turns.enable()
   }
 

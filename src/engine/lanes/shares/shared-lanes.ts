@@ -19,16 +19,18 @@ export function shareLanes<V>(plan: LanePlan, pool: LanePool<V>): SharedLanes<V>
 }
 
 export class SharedLanes<V> implements Reader<V> {
+  readonly plan: LanePlan
+  readonly pool: LanePool<V>
   /** Absent until `read` returns. The operators upstream may ask before that. */
   gate!: KeyGate<V>
   readonly #free = new Channel<V>()
   /** Each `batch` that feeds these lanes. */
   readonly #onLeft: (() => void)[] = []
 
-  constructor(
-    readonly plan: LanePlan,
-    readonly pool: LanePool<V>,
-  ) {}
+  constructor(plan: LanePlan, pool: LanePool<V>) {
+    this.plan = plan
+    this.pool = pool
+  }
 
   /** How many lanes to run. */
   get width(): number {

@@ -31,13 +31,16 @@ import type { MemberErrors } from './member-errors.ts'
 const NO_RETRY = Number.POSITIVE_INFINITY
 
 export class BatchSearch {
+  readonly caller: Caller
   /** A call has met a `RetryAfter`. The other members of the batch go back in the same way. */
   #goBack: Settle | undefined
   /** Set while the groups of a failed call run. */
   #groupSize: GroupSize | undefined
   #failedCalls = 0
 
-  constructor(readonly caller: Caller) {}
+  constructor(caller: Caller) {
+    this.caller = caller
+  }
 
   /** Takes the place of the first call, if that would only repeat an earlier search. */
   async resume(groups: readonly Deliveries[]): Promise<void> {

@@ -24,6 +24,7 @@ class Group {
 }
 
 export class ClaimGroups {
+  readonly claims: Iterable<StoreClaim>
   /** A store that cannot cool down delays only the message itself. The last such delay ends at this time. */
   delayedUntil = Number.NEGATIVE_INFINITY
   /** By key. They exist only around cooldowns, so that other consumers pay for no look-up. */
@@ -31,7 +32,9 @@ export class ClaimGroups {
   #lastEnd = Number.NEGATIVE_INFINITY
   #count = 0
 
-  constructor(readonly claims: Iterable<StoreClaim>) {}
+  constructor(claims: Iterable<StoreClaim>) {
+    this.claims = claims
+  }
 
   /** Returns the claims for which the cooldown holds, in the order of their arrival. */
   begin(cause: StoreClaim, ms: number): Iterable<StoreClaim> {

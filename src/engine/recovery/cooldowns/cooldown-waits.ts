@@ -10,6 +10,7 @@ import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.ts'
 
 /** The cooldown of one key, or of one queue. */
 export class Cooldown {
+  readonly clock: Clock
   end: number = Number.NEGATIVE_INFINITY
   /** The end of the cooldown that a released message takes to its store. It is later if a shared limit keeps the rest of the wait. */
   endInStore: number = Number.NEGATIVE_INFINITY
@@ -21,7 +22,8 @@ export class Cooldown {
   readonly #waits = new Set<BlockedCall>()
   readonly #alarm: Alarm
 
-  constructor(readonly clock: Clock) {
+  constructor(clock: Clock) {
+    this.clock = clock
     this.#alarm = new Alarm(clock, () => this.#wake())
   }
 
@@ -56,15 +58,17 @@ export class Cooldown {
 
 /** One call that waits until no cooldown holds for its claims. */
 class BlockedCall {
+  readonly findCooldowns: () => Cooldown[]
+  readonly onWait: (until: number) => void
   /** @internal */
   readonly over = Promise.withResolvers<void>()
   #cooldowns = new Set<Cooldown>()
   #willReview = false
 
-  constructor(
-    readonly findCooldowns: () => Cooldown[],
-    readonly onWait: (until: number) => void,
-  ) {}
+  constructor(findCooldowns: () => Cooldown[], onWait: (until: number) => void) {
+    this.findCooldowns = findCooldowns
+    this.onWait = onWait
+  }
 
   /** Takes the place of the cooldowns so far. Keeps its position at those that stay. */
   waitFor(cooldowns: readonly Cooldown[]): void {

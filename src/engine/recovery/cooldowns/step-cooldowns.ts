@@ -13,6 +13,7 @@ import { type RefusedCall, reasonToLeave, reasonToStay, type Stay, withoutLimits
 import { tryCut, waitInLane } from './wait.ts'
 
 export class StepCooldowns {
+  readonly stage: StageOrder | undefined
   /** Even a message without finished work may wait in its lane. */
   readonly expectsRepeats: boolean = false
   protected readonly cooldowns = new CooldownWaits()
@@ -21,7 +22,9 @@ export class StepCooldowns {
   #hasSeveralQueues = false
 
   /** A handler has no `stage`. */
-  constructor(readonly stage: StageOrder | undefined) {}
+  constructor(stage: StageOrder | undefined) {
+    this.stage = stage
+  }
 
   // Only an ordered stage has these three rules. `ordered-cooldowns.ts` explains them.
   staysForGood?(member: AnyDelivery, queueMs: number): boolean

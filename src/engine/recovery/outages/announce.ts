@@ -24,6 +24,9 @@ import { MAX_PROBE_WAIT_MS } from './waits.ts'
 const QUIET_MS = 3_000
 
 export class Announcer {
+  readonly step: CallingStep
+  /** Stands for all services of the step. */
+  readonly worker: Service
   /** By id: the attempt and the error for which the log has a line. */
   readonly #logged = new RecentMap<string, string>()
   /** The claims that have got a line, each with its parts that wait. */
@@ -32,11 +35,10 @@ export class Announcer {
   readonly #warnedAt: Record<Extent, number> = { partial: Number.NEGATIVE_INFINITY, total: Number.NEGATIVE_INFINITY }
   #outcomes: Outcomes | undefined
 
-  constructor(
-    readonly step: CallingStep,
-    /** Stands for all services of the step. */
-    readonly worker: Service,
-  ) {}
+  constructor(step: CallingStep, worker: Service) {
+    this.step = step
+    this.worker = worker
+  }
 
   onWait(delivery: AnyDelivery, service: Service, { since, until }: Record<'since' | 'until', number>): void {
     const { id, key, held } = delivery

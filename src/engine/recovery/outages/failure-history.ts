@@ -16,6 +16,7 @@ interface Circumstances {
 }
 
 export class FailureHistory {
+  readonly since: number
   /** Other messages have succeeded between this message's last two failures. */
   failsAlone = false
   /** How many calls for this message may have had an effect. */
@@ -30,11 +31,8 @@ export class FailureHistory {
   /** Successes count against the message even if their service may have shut down since. */
   readonly #trustsOlderCalls: boolean
 
-  constructor(
-    readonly since: number,
-    { counts }: Service,
-    { wasOvertaken = false, isInScript = false }: Circumstances = {},
-  ) {
+  constructor(since: number, { counts }: Service, { wasOvertaken = false, isInScript = false }: Circumstances = {}) {
+    this.since = since
     this.#trustsOlderCalls = wasOvertaken || isInScript
     this.#last = { ...counts }
     this.#first = { ...counts, successes: counts.successes - (wasOvertaken ? STREAK : 0) }

@@ -28,13 +28,16 @@ interface Stay {
 }
 
 export class OutageLane {
+  readonly caller: Caller
   readonly #staying = new Map<AnyDelivery, Stay>()
   readonly #leaving: Promise<unknown>[] = []
   /** The members of a batch may come from several consumers. */
   readonly #countedIn = new Set<StepOutages>()
   #since: number | undefined
 
-  constructor(readonly caller: Caller) {}
+  constructor(caller: Caller) {
+    this.caller = caller
+  }
 
   get staying(): Deliveries {
     return [...this.#staying.keys()]

@@ -52,12 +52,14 @@ export interface CallingStep {
 export const NO_STEP: CallingStep = { name: undefined, stage: undefined }
 
 export class Outages {
+  readonly options: OutlastOutagesOptions
   readonly #consumers = new WeakMap<object, Map<CallingStep, StepOutages>>()
   readonly #overdue: Overdue
   readonly #overtakers = new Overtakers()
   readonly #singledOut = new WeakSet<HeldClaim>()
 
-  constructor(readonly options: OutlastOutagesOptions) {
+  constructor(options: OutlastOutagesOptions) {
+    this.options = options
     this.#overdue = new Overdue(options.maxMs)
   }
 

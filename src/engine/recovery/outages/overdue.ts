@@ -9,10 +9,13 @@ import { waitStartOf } from '../../store/stored-wait.ts'
 import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS, spread } from './waits.ts'
 
 export class Overdue {
+  readonly maxMs: number
   /** The start of each message's outage, by its id and arrival. Infinite until the store has answered. */
   readonly #loggedSince = new RecentMap<string, number>()
 
-  constructor(readonly maxMs = DEFAULT_MAX_OUTAGE_MS) {}
+  constructor(maxMs = DEFAULT_MAX_OUTAGE_MS) {
+    this.maxMs = maxMs
+  }
 
   /** Begins to read the log, so that the answer is there when the next call fails. */
   prepare(root: StoreClaim): void {

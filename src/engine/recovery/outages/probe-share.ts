@@ -12,11 +12,14 @@ import { MAX_PROBE_WAIT_MS } from './waits.ts'
 const MIN_SLOT_MS = 250
 
 export class ProbeShare {
+  readonly lanes: () => number
   /** The service of a key, or the id of a message, with the time of its next probe. */
   readonly #probers = new RecentMap<Service | string, number>()
   #prunedAt = Number.NEGATIVE_INFINITY
 
-  constructor(readonly lanes: () => number) {}
+  constructor(lanes: () => number) {
+    this.lanes = lanes
+  }
 
   /** A probe waits one slot for each other probe. A young failure may be a blip, so it waits at most twice its age. */
   waitMs(prober: Service | string, failingMs: number, failed: AnyDelivery): number {

@@ -11,6 +11,7 @@ import type { Service } from './service.ts'
 import { GONE_AFTER_MS } from './waits.ts'
 
 export class ProbeThrottle implements ClaimThrottle {
+  readonly worker: Service
   /** The time from one claim to the next. */
   gapMs = 0
   /** The latest claim has met the outage. One that a `filter` drops, or that is simply bad, delays no other. */
@@ -18,7 +19,9 @@ export class ProbeThrottle implements ClaimThrottle {
   #claimedAt = Number.NEGATIVE_INFINITY
   #waiting: { readonly claimant: Claimant; readonly timer: Timer } | undefined
 
-  constructor(readonly worker: Service) {}
+  constructor(worker: Service) {
+    this.worker = worker
+  }
 
   admit(claimant: Claimant, wanted: number): number {
     this.#waiting?.timer.stop()

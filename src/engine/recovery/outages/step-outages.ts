@@ -53,6 +53,8 @@ export interface OutageCall {
 }
 
 export class StepOutages {
+  readonly step: CallingStep
+  readonly isForWholeKeys: boolean
   /** Stands for all services of the step together. Its `failures` count keys, and messages without a key. */
   readonly worker = new Service()
   readonly throttle = new ProbeThrottle(this.worker)
@@ -73,11 +75,9 @@ export class StepOutages {
   #toSpare: Waste = { claims: Number.POSITIVE_INFINITY, messages: Number.POSITIVE_INFINITY }
 
   /** `isForWholeKeys`: each message of a key needs the same service. That is not so with the option `by`, or in a branch. */
-  constructor(
-    readonly step: CallingStep,
-    readonly isForWholeKeys: boolean,
-    endsWhenEmpty: boolean,
-  ) {
+  constructor(step: CallingStep, isForWholeKeys: boolean, endsWhenEmpty: boolean) {
+    this.step = step
+    this.isForWholeKeys = isForWholeKeys
     this.announcer = new Announcer(step, this.worker)
     this.#untilEmpty = endsWhenEmpty ? new UntilEmpty() : undefined
   }

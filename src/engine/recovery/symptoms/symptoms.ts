@@ -27,12 +27,13 @@ export function symptomOf(error: unknown, payload?: unknown): Symptom | undefine
 
 /** Compares one error, without its inner errors, with a column of the table. */
 class Evidence {
+  readonly error: Fields
+  readonly payload: unknown
   readonly #codes: string[]
 
-  constructor(
-    readonly error: Fields,
-    readonly payload: unknown,
-  ) {
+  constructor(error: Fields, payload: unknown) {
+    this.error = error
+    this.payload = payload
     const statusOfAws = (error as { $metadata?: { httpStatusCode?: unknown } }).$metadata?.httpStatusCode
     this.#codes = [...CODE_FIELDS.flatMap((field) => error[field]), statusOfAws].filter(isScalar).map(String)
   }

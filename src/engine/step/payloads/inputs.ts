@@ -25,6 +25,7 @@ const WARNINGS = { same: 'before-retry', copy: 'copied-payload', none: 'undone-c
 
 /** The payloads of the calls for one value. */
 export class Inputs {
+  readonly step: Step
   /** Each member that a call has got. `undefined`: its payload has no record. */
   readonly #originals = new Map<HeldClaim, Original | undefined>()
   /** The payloads that replace those of the members. Few calls have any. */
@@ -34,7 +35,9 @@ export class Inputs {
   /** The members that `#tryRestore` has checked since their last call. A later change comes from other code. */
   #checked: Set<HeldClaim> | undefined
 
-  constructor(readonly step: Step) {}
+  constructor(step: Step) {
+    this.step = step
+  }
 
   /** Call it before each call. */
   record(members: Deliveries): void {

@@ -55,6 +55,11 @@ interface Copy {
 
 /** The fields of one object at one instant. */
 export class Original {
+  readonly object: object
+  public fields: Fields
+  readonly parent?: Original | undefined
+  readonly depth: number
+  readonly isInInstance: boolean
   /** The records of all inner objects, each after its parent. Only the record of a payload has them. */
   #inner: { readonly records: readonly Original[]; readonly path: string } | undefined
 
@@ -69,13 +74,13 @@ export class Original {
     return original
   }
 
-  private constructor(
-    readonly object: object,
-    public fields: Fields,
-    readonly parent?: Original,
-    readonly depth = 0,
-    readonly isInInstance = false,
-  ) {}
+  private constructor(object: object, fields: Fields, parent?: Original, depth = 0, isInInstance = false) {
+    this.object = object
+    this.fields = fields
+    this.parent = parent
+    this.depth = depth
+    this.isInInstance = isInInstance
+  }
 
   get state(): PayloadState {
     const owned = this.#owned()

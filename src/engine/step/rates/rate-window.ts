@@ -48,16 +48,18 @@ export function wake({ line }: RateGate): void {
 }
 
 export class RateWindow implements RateGate {
+  readonly terms: Terms
+  readonly pace: 'even' | 'free'
   readonly line = new Set<RatePayment>()
   readonly #entries: Entry[] = []
   #used = 0
   #dueAt = Number.NEGATIVE_INFINITY
 
   /** With `'even'`, each cost is followed by its share of `perMs`. */
-  constructor(
-    readonly terms: Terms,
-    readonly pace: 'even' | 'free',
-  ) {}
+  constructor(terms: Terms, pace: 'even' | 'free') {
+    this.terms = terms
+    this.pace = pace
+  }
 
   /** When the pace allows the next turn. */
   dueAt(now: number): number {

@@ -15,6 +15,7 @@ import { withWatchdog } from './watchdog.ts'
 const PAUSE_MS = 2_000
 
 export class OutageProbe {
+  readonly onChange: (outage: Error | undefined) => void
   readonly #backend: Backend
   readonly #clock: Clock
   /** Set from the begin of a pause to the end of the probe behind it. */
@@ -22,10 +23,8 @@ export class OutageProbe {
   #isDown = false
   #isStopped = false
 
-  constructor(
-    backend: Backend,
-    readonly onChange: (outage: Error | undefined) => void,
-  ) {
+  constructor(backend: Backend, onChange: (outage: Error | undefined) => void) {
+    this.onChange = onChange
     this.#backend = backend
     this.#clock = clockOf(backend.scheduler)
   }

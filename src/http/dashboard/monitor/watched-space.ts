@@ -12,14 +12,16 @@ const MAX_AGE_MS = 10_000
 const MAX_WAIT_MS = 1_000
 
 export class WatchedSpace {
+  readonly backend: Backend
+  readonly clock: Clock
   findings: readonly Finding[] = [{ ...partlyRead('The limits of the store', 'Wait a moment.'), isOfStore: true }]
   /** Infinite while a diagnosis runs. */
   #dueAt = Number.NEGATIVE_INFINITY
 
-  constructor(
-    readonly backend: Backend,
-    readonly clock: Clock,
-  ) {}
+  constructor(backend: Backend, clock: Clock) {
+    this.backend = backend
+    this.clock = clock
+  }
 
   /** Never rejects. */
   async update(): Promise<void> {

@@ -18,6 +18,7 @@ const COUNTS_MS = 30_000
 const TALLY_MS_PER_RUN = 3
 
 export class WatchedWorkflow {
+  readonly name: string
   talliedAt = 0
   /** Empty until a scrape wants them, and while they cannot be read. */
   counts: readonly RunCount[] = []
@@ -30,10 +31,8 @@ export class WatchedWorkflow {
   #countedAt = -Infinity
 
   /** `name` is that of the workflow's queue. */
-  constructor(
-    readonly name: string,
-    backend: Backend,
-  ) {
+  constructor(name: string, backend: Backend) {
+    this.name = name
     this.#backend = backend
   }
 

@@ -74,15 +74,14 @@ export interface LeaseTerm {
 }
 
 export class EtcdClient {
+  readonly options: IOptions
+  readonly clock: Clock
   readonly #cluster: Cluster
   readonly #prefix: string
 
-  constructor(
-    connect: (options: IOptions) => Etcd3,
-    readonly options: IOptions,
-    prefix: string,
-    readonly clock: Clock,
-  ) {
+  constructor(connect: (options: IOptions) => Etcd3, options: IOptions, prefix: string, clock: Clock) {
+    this.options = options
+    this.clock = clock
     this.#cluster = new Cluster(connect, options, clock)
     this.#prefix = prefix
   }

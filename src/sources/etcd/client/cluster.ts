@@ -32,6 +32,7 @@ interface Terms {
 }
 
 export class Cluster {
+  readonly clock: Clock
   readonly silence: Silence
   readonly #name: string
   readonly #members: readonly Member[]
@@ -43,11 +44,8 @@ export class Cluster {
   #timedOutAt = Number.NEGATIVE_INFINITY
   #lastOutage: Error | undefined
 
-  constructor(
-    connect: (options: IOptions) => Etcd3,
-    options: IOptions,
-    readonly clock: Clock,
-  ) {
+  constructor(connect: (options: IOptions) => Etcd3, options: IOptions, clock: Clock) {
+    this.clock = clock
     this.silence = new Silence(clock)
     const members = optionsOfMembers(options)
     this.#members = members.map((own) => new Member(connect(own), options.auth))

@@ -13,12 +13,15 @@ const GAP_MS = 1_400
 const NEVER = Number.POSITIVE_INFINITY
 
 export class Silence {
+  readonly clock: Clock
   /** When the first call was sent that has failed since the last answer. */
   #beganAt = NEVER
   #running = 0
   #lastEndedAt = 0
 
-  constructor(readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock
+  }
 
   /** Whether a repeat must wait. Any answer ends the wait. */
   get holdsRepeats(): boolean {

@@ -70,6 +70,9 @@ function bytesOf(row: ClaimRow): number {
 }
 
 export class Claims {
+  readonly keys: Keys
+  readonly plan: Plan
+  readonly now: number
   /** How many claims the plan has granted. */
   granted = 0
   readonly progress: Progress
@@ -78,11 +81,10 @@ export class Claims {
   readonly #jumpedMs = jumpedMs()
   #expired: readonly HeldClaim[] | undefined
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-    readonly now: number,
-  ) {
+  constructor(keys: Keys, plan: Plan, now: number) {
+    this.keys = keys
+    this.plan = plan
+    this.now = now
     this.progress = new Progress(keys, plan)
   }
 

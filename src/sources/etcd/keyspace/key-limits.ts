@@ -13,15 +13,18 @@ import { decode, encode, endOf, type Keys } from '../records.ts'
 import { checkRate } from '../setting-limits.ts'
 
 export class KeyLimitRecords implements KeyLimitStore {
+  readonly keys: Keys
+  readonly plan: Plan
+  /** The count stands among the counters, because every release keeps unknown keys there. */
+  readonly counters: Counters & { keyLimits?: number }
   /** The plan must then write the head. Otherwise a rival could still commit a claim under the old limits. */
   isChanged = false
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-    /** The count stands among the counters, because every release keeps unknown keys there. */
-    readonly counters: Counters & { keyLimits?: number },
-  ) {}
+  constructor(keys: Keys, plan: Plan, counters: Counters & { keyLimits?: number }) {
+    this.keys = keys
+    this.plan = plan
+    this.counters = counters
+  }
 
   read(key: string): KeyLimits | undefined {
     const stored = this.counters.keyLimits ? this.plan.get(this.#nameOf(key)) : undefined

@@ -40,6 +40,9 @@ export interface KeySpread {
 }
 
 export class KeyRecords {
+  readonly keys: Keys
+  readonly plan: Plan
+  readonly messages: Messages
   /** About the size of the records that `finish` will write. */
   changedBytes = 0
   readonly #records = new Map<string, KeyRecord>()
@@ -48,11 +51,11 @@ export class KeyRecords {
   /** A claim asks for the rows of a key in each round. */
   readonly #whereabouts = new Map<string, Whereabouts>()
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-    readonly messages: Messages,
-  ) {}
+  constructor(keys: Keys, plan: Plan, messages: Messages) {
+    this.keys = keys
+    this.plan = plan
+    this.messages = messages
+  }
 
   read(key: string): Readonly<KeyRecord> {
     const known = this.#records.get(key)

@@ -14,6 +14,9 @@ const FORGOTTEN_AT_ONCE = 500
  * least the page's `first`. All other pages are deleted without a read.
  */
 export class Outcomes {
+  readonly keys: Keys
+  readonly plan: Plan
+  readonly queue: QueueStore
   #forgetAt: number
   #pagesEndAfter: number
   #highestReused: number
@@ -22,12 +25,10 @@ export class Outcomes {
   readonly #ended: Message[] = []
   #deleted = 0
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-    readonly queue: QueueStore,
-    head: Head | undefined,
-  ) {
+  constructor(keys: Keys, plan: Plan, queue: QueueStore, head: Head | undefined) {
+    this.keys = keys
+    this.plan = plan
+    this.queue = queue
     this.#forgetAt = head?.forgetAt ?? NEVER
     this.#pagesEndAfter = head?.pagesEndAfter ?? 0
     this.#highestReused = head?.highestReused ?? 0

@@ -19,14 +19,16 @@ const MAX_PLAN_BYTES = 1_000_000
 type Fields = Pick<ClaimRow, 'progress' | 'progressDigest'>
 
 export class Progress {
+  readonly keys: Keys
+  readonly plan: Plan
   /** The ids of claims that have lost their key in this plan. */
   readonly #unused = new Set<string>()
   #written = 0
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-  ) {}
+  constructor(keys: Keys, plan: Plan) {
+    this.keys = keys
+    this.plan = plan
+  }
 
   read({ id, progress, progressDigest }: ClaimRow): Uint8Array | undefined {
     if (progressDigest !== undefined) return this.plan.get(this.keys.progress(id))

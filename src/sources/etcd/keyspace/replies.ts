@@ -8,14 +8,14 @@ const FORGOTTEN_AT_ONCE = 20
 
 /** The replies that their requesters have not read yet. Each has a row, by the instant at which it is forgotten. */
 export class Replies {
+  readonly keys: Keys
+  readonly plan: Plan
   #count: number
   #forgetAt: number
 
-  constructor(
-    readonly keys: Keys,
-    readonly plan: Plan,
-    head: Head | undefined,
-  ) {
+  constructor(keys: Keys, plan: Plan, head: Head | undefined) {
+    this.keys = keys
+    this.plan = plan
     this.#count = head?.replies?.count ?? 0
     this.#forgetAt = head?.replies?.forgetAt ?? NEVER
   }

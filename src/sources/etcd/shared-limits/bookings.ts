@@ -27,17 +27,21 @@ interface Batch {
 }
 
 export class EtcdBookings {
+  readonly name: string
+  readonly client: () => EtcdClient
+  readonly clock: Clock
+  readonly clocks: Clocks
   #lease: { readonly id: Promise<string>; readonly endsAt: number } | undefined
   readonly #known = new Map<string, KeyValue | undefined>()
   /** The latest batch of each key. It waits for the batch before it, or the two would conflict. */
   readonly #batches = new Map<string, Batch>()
 
-  constructor(
-    readonly name: string,
-    readonly client: () => EtcdClient,
-    readonly clock: Clock,
-    readonly clocks: Clocks,
-  ) {}
+  constructor(name: string, client: () => EtcdClient, clock: Clock, clocks: Clocks) {
+    this.name = name
+    this.client = client
+    this.clock = clock
+    this.clocks = clocks
+  }
 
   async book(key: string, request: BookRequest): Promise<BookReply> {
     const latest = this.#batches.get(key)

@@ -22,6 +22,8 @@ const LEAKED =
 type PooledSession = Session<PoolClient & Client>
 
 export class SessionPool {
+  readonly context: SessionContext
+  readonly warn: Warn
   isClosed = false
   #open: OpenPool | undefined
   #isDown = false
@@ -35,10 +37,10 @@ export class SessionPool {
   /** Each function ends a session, or the wait for one. */
   readonly #onClose = new Set<() => void>()
 
-  constructor(
-    readonly context: SessionContext,
-    readonly warn: Warn,
-  ) {}
+  constructor(context: SessionContext, warn: Warn) {
+    this.context = context
+    this.warn = warn
+  }
 
   /** Ends the connection after an error. After a failover, the next connection then finds the new primary. */
   async use<T>(work: (session: Session) => Promise<T>): Promise<T> {

@@ -24,6 +24,7 @@ export interface OpenPool {
 }
 
 export class Target {
+  readonly clock: Clock
   /** The server has accepted a login and takes writes, so the target is right. */
   hasWorked = false
   /** Names the server in errors. */
@@ -40,12 +41,8 @@ export class Target {
   readonly #config: ClientConfig
 
   /** `field` names the option in the error for a URL that `pg` refuses. */
-  constructor(
-    pg: Pg,
-    given: string | Pool,
-    field = 'target',
-    readonly clock: Clock = REAL_CLOCK,
-  ) {
+  constructor(pg: Pg, given: string | Pool, field = 'target', clock: Clock = REAL_CLOCK) {
+    this.clock = clock
     this.#pg = pg
     this.#clientClass = new Proxy(pg.Client, { construct: (_, [config]) => newBundleSafeClient(pg, config) })
     this.#callersPool = typeof given === 'string' ? undefined : given

@@ -5,14 +5,17 @@ const RAISED_MS = 60_000
 
 /** A time limit that doubles when work exceeds it. So a dead peer is noticed soon, and slow work succeeds in a later try. */
 export class TimeLimit {
+  readonly clock: Clock
+  readonly minMs: number
+  readonly maxMs: number
   #raisedMs = 0
   #raisedUntil = 0
 
-  constructor(
-    readonly clock: Clock,
-    readonly minMs: number,
-    readonly maxMs: number,
-  ) {}
+  constructor(clock: Clock, minMs: number, maxMs: number) {
+    this.clock = clock
+    this.minMs = minMs
+    this.maxMs = maxMs
+  }
 
   get ms(): number {
     return this.clock.now() < this.#raisedUntil ? this.#raisedMs : this.minMs

@@ -27,15 +27,17 @@ interface Semaphore {
 }
 
 export class CallLimiter {
+  readonly poolSize: number
+  readonly onProgress: (queues: ReadonlySet<string>) => void
   readonly #semaphores = new Map<string, Semaphore>()
   #answers = 0
   #reportedAt = Number.NEGATIVE_INFINITY
 
   /** `onProgress` gets the queues whose calls wait while the server answers earlier ones. */
-  constructor(
-    readonly poolSize: number,
-    readonly onProgress: (queues: ReadonlySet<string>) => void,
-  ) {}
+  constructor(poolSize: number, onProgress: (queues: ReadonlySet<string>) => void) {
+    this.poolSize = poolSize
+    this.onProgress = onProgress
+  }
 
   /** Runs a call that needs a connection. */
   toPool<T>(queue: string, call: () => Promise<T>): Promise<T> {

@@ -35,6 +35,9 @@ export const NO_SNAPSHOT: Snapshot = {
 const FULL_BYTES = 4 * 1024 * 1024
 
 export abstract class Plan<Working extends WorkingSet> implements SetHost {
+  readonly queue: string
+  readonly snapshots: Snapshots
+  readonly wanted: Map<string, Wants>
   readonly now: number
   /** A working set for each queue that the operations touch. Their own queue comes first. */
   readonly sets = new Map<string, Working>()
@@ -44,11 +47,10 @@ export abstract class Plan<Working extends WorkingSet> implements SetHost {
   bytes = 0
 
   /** The plan adds the rows that it has missed to `wanted`, which the next load reads. */
-  constructor(
-    readonly queue: string,
-    readonly snapshots: Snapshots,
-    readonly wanted: Map<string, Wants>,
-  ) {
+  constructor(queue: string, snapshots: Snapshots, wanted: Map<string, Wants>) {
+    this.queue = queue
+    this.snapshots = snapshots
+    this.wanted = wanted
     this.now = snapshots.now
   }
 

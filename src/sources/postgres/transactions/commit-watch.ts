@@ -17,6 +17,9 @@ const COLD_AFTER_MS = 5_000
 const CONNECT_WAIT_MS = 100
 
 export class CommitWatch {
+  readonly queue: string
+  readonly hints: PostgresHints
+  readonly onEnd: () => void
   /** The ids of the transactions that may still be open. */
   readonly #open = new Set<string>()
   #waitMs = MIN_WAIT_MS
@@ -24,11 +27,11 @@ export class CommitWatch {
   #announcedAt = Number.NEGATIVE_INFINITY
   #announcing: Promise<void> | undefined
 
-  constructor(
-    readonly queue: string,
-    readonly hints: PostgresHints,
-    readonly onEnd: () => void,
-  ) {}
+  constructor(queue: string, hints: PostgresHints, onEnd: () => void) {
+    this.queue = queue
+    this.hints = hints
+    this.onEnd = onEnd
+  }
 
   get hasOpenTransactions(): boolean {
     return this.#open.size > 0

@@ -22,16 +22,17 @@ const FIRST_READ = 101
 
 /** The history of a queue, as far as a snapshot has it, with the messages that the operations have added. */
 export class LoadedHistory implements HistoryStore {
+  readonly state: QueueState
+  readonly reader: Reader
   /** The number of the last deleted message. */
   deleted: number
   /** The server must count or delete messages, to bring the history within `maxBytes`. */
   needsTrim = false
   readonly #added: StoredFinished[] = []
 
-  constructor(
-    readonly state: QueueState,
-    readonly reader: Reader,
-  ) {
+  constructor(state: QueueState, reader: Reader) {
+    this.state = state
+    this.reader = reader
     this.deleted = state.finishedDeleted
   }
 

@@ -33,9 +33,11 @@ const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
 
 /** The lists of messages that a snapshot has. */
 export class MessageLists {
+  readonly queue: WorkingSet
   readonly #windows = new Map<string, Window<Message>>()
 
-  constructor(readonly queue: WorkingSet) {
+  constructor(queue: WorkingSet) {
+    this.queue = queue
     const { lists, rows } = queue.snapshot
     for (const [listId, { name, items, isComplete }] of lists) {
       const order = orderOf(name)

@@ -16,6 +16,8 @@ export const GROWTH = 8
  * unread items may stand before it.
  */
 export class Window<T extends object> {
+  readonly order: Order<T>
+  readonly readMore: (limit: number) => void
   /** `undefined` if the window has the whole list. */
   readonly end: T | undefined
   readonly #items: SortedList<T>
@@ -23,12 +25,9 @@ export class Window<T extends object> {
   readonly #read: number
 
   /** `readMore` gets the length that the window should have had. */
-  constructor(
-    readonly order: Order<T>,
-    items: readonly T[],
-    end: T | undefined,
-    readonly readMore: (limit: number) => void,
-  ) {
+  constructor(order: Order<T>, items: readonly T[], end: T | undefined, readMore: (limit: number) => void) {
+    this.order = order
+    this.readMore = readMore
     this.#items = new SortedList(order.compare)
     this.#read = items.length
     for (const item of items) this.add(item)

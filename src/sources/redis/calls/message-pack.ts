@@ -7,9 +7,12 @@ export function unpack<T>(bytes: Buffer): T {
 }
 
 class Reader {
+  readonly bytes: Buffer
   #at = 0
 
-  constructor(readonly bytes: Buffer) {}
+  constructor(bytes: Buffer) {
+    this.bytes = bytes
+  }
 
   readValue(): unknown {
     const tag = this.#readUnsigned(1)

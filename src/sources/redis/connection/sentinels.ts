@@ -45,6 +45,9 @@ interface Sentinel {
 }
 
 export class Sentinels {
+  readonly options: () => RedisOptions
+  readonly copy: (timeouts: Timeouts, own: object) => RedisClient
+  readonly clock: Clock
   /** `'unheard'`: a sentinel has refused the subscription. */
   readonly events = new Subject<'failing-over' | 'moved' | 'unheard'>()
   /** In the order in which a client asks them. */
@@ -56,11 +59,10 @@ export class Sentinels {
   /** `NEVER` while each sentinel has a connection. */
   #retryAt = 0
 
-  constructor(
-    readonly options: () => RedisOptions,
-    readonly copy: (timeouts: Timeouts, own: object) => RedisClient,
-    readonly clock: Clock,
-  ) {
+  constructor(options: () => RedisOptions, copy: (timeouts: Timeouts, own: object) => RedisClient, clock: Clock) {
+    this.options = options
+    this.copy = copy
+    this.clock = clock
     this.#known = (options().sentinels ?? []).map((address) => ({ address, isDiscovered: false, failures: 0 }))
   }
 

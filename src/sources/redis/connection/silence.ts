@@ -25,6 +25,9 @@ interface Silence {
 }
 
 export class SilenceWatch {
+  readonly clock: Clock
+  readonly clients: () => readonly RedisClient[]
+  readonly cut: (client: RedisClient, error: Error) => void
   /** The function that rejects each pending reply, and the arguments of its request. */
   readonly #pending = new Map<(error: Error) => void, readonly Argument[]>()
   /** The clients that owed a reply at the last check. */
@@ -36,11 +39,10 @@ export class SilenceWatch {
   readonly #alarm: Alarm
 
   /** `clients` returns one client for each socket. Calls `cut` with one that has been silent for too long. */
-  constructor(
-    readonly clock: Clock,
-    readonly clients: () => readonly RedisClient[],
-    readonly cut: (client: RedisClient, error: Error) => void,
-  ) {
+  constructor(clock: Clock, clients: () => readonly RedisClient[], cut: (client: RedisClient, error: Error) => void) {
+    this.clock = clock
+    this.clients = clients
+    this.cut = cut
     this.#alarm = new Alarm(clock, () => this.#check())
   }
 

@@ -77,16 +77,19 @@ interface Edit {
 }
 
 class Linker {
+  readonly modules: readonly string[]
+  readonly constants: Readonly<Record<string, unknown>>
+  readonly commands: readonly string[]
   readonly #known = new Set(BUILT_INS)
   readonly #defined = new Set<string>()
   /** The functions of modules that the files use, each with the location of a use. */
   readonly #used = new Map<string, () => string>()
 
-  constructor(
-    readonly modules: readonly string[],
-    readonly constants: Readonly<Record<string, unknown>>,
-    readonly commands: readonly string[],
-  ) {}
+  constructor(modules: readonly string[], constants: Readonly<Record<string, unknown>>, commands: readonly string[]) {
+    this.modules = modules
+    this.constants = constants
+    this.commands = commands
+  }
 
   /** The text of a file with the values of its constants, and without comments, because each server would store them. */
   link(file: LuaFile, role: 'head' | 'module' | 'main'): string {

@@ -11,11 +11,14 @@ const MAX_TRUST_MS = 2
 const TICK_MS = 50
 
 export class FolderStamp {
+  readonly folder: string
   #stamp: Stats | undefined
   #firstSeenAt = 0
   #checkedAt = Number.NEGATIVE_INFINITY
 
-  constructor(readonly folder: string) {}
+  constructor(folder: string) {
+    this.folder = folder
+  }
 
   /** Whether the folder has the same files as at the last answer `false`. After that answer, the caller must check the files. */
   isUnchanged(): boolean {

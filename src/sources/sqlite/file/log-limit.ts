@@ -19,10 +19,13 @@ const READER_WAIT_MS = 250
 const EMPTY_LOG = 'PRAGMA wal_checkpoint(TRUNCATE)'
 
 export class LogLimit {
+  readonly onLongReader: () => void
   /** The page of the log at which a reader has stopped the copy, and since when. */
   #stop: { readonly page: number; readonly since: number } | undefined
 
-  constructor(readonly onLongReader: () => void) {}
+  constructor(onLongReader: () => void) {
+    this.onLongReader = onLongReader
+  }
 
   isPassedBy(logBytes: number): boolean {
     if (logBytes <= MAX_LOG_BYTES) this.#stop = undefined

@@ -14,13 +14,16 @@ const MAX_REPORTS = 50
 const COOLDOWN_POLLS = 25
 
 export class LogWatch {
+  readonly look: () => boolean
   #watcher: FSWatcher | undefined
   #timer: NodeJS.Timeout | undefined
   #reports = 0
   #pollsToSkip = 0
 
   /** `look` returns whether it has found a commit. */
-  constructor(readonly look: () => boolean) {}
+  constructor(look: () => boolean) {
+    this.look = look
+  }
 
   /** Starts the watch, unless it runs or cools down. */
   onPoll(logPath: string | undefined): void {

@@ -19,6 +19,8 @@ const BACKUP_ADVICE = 'Copying the open files with fs can cause this: make backu
 const deletedIndexes = new Map<string, string>()
 
 export class OpenFiles {
+  readonly database: SqliteDatabase
+  readonly path: string
   /** The size of the log at the last check of the files. */
   logBytes = 0
   readonly logPath: string
@@ -30,10 +32,9 @@ export class OpenFiles {
   #folder: FolderStamp | undefined
 
   /** Throws if the connection has lost its log already. */
-  constructor(
-    readonly database: SqliteDatabase,
-    readonly path: string,
-  ) {
+  constructor(database: SqliteDatabase, path: string) {
+    this.database = database
+    this.path = path
     // A connection opens the log at its first read.
     database.exec('SELECT count(*) FROM sqlite_schema')
     // The log lies beside the target of a symbolic link.

@@ -8,14 +8,17 @@ const MAX_STATEMENTS = 200
  * that has a column of the statement.
  */
 export class ChangedColumns {
+  readonly table: string
+  readonly columns: readonly string[]
+  readonly where: string
   /** The statement for each set of columns. A set has one bit for each column. */
   readonly #statements = new Map<number, string>()
 
-  constructor(
-    readonly table: string,
-    readonly columns: readonly string[],
-    readonly where: string,
-  ) {}
+  constructor(table: string, columns: readonly string[], where: string) {
+    this.table = table
+    this.columns = columns
+    this.where = where
+  }
 
   /** `before` and `after` begin with the values of `columns`. `key` has the values of `where`. Returns whether any has changed. */
   update(statements: Statements, before: readonly unknown[], after: readonly unknown[], ...key: unknown[]): boolean {

@@ -35,15 +35,16 @@ function newestBy(column?: 'id' | 'key'): string {
 }
 
 export class SqliteHistory extends MeasuredHistory implements HistoryStore {
+  readonly statements: Statements
+  readonly row: QueueRow
   readonly queue: number
   lastNumber: number
   oldest: Stamp | undefined
 
-  constructor(
-    readonly statements: Statements,
-    readonly row: QueueRow,
-  ) {
+  constructor(statements: Statements, row: QueueRow) {
     super()
+    this.statements = statements
+    this.row = row
     this.queue = row.id
     this.lastNumber = statements.row(LAST_NUMBER, row.id)?.[0] as number
     this.#readOldest()

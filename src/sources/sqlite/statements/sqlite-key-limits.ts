@@ -10,12 +10,14 @@ const LIST = 'SELECT key, limits FROM millrace_key_limits WHERE queue = ? AND ke
 
 /** The limits of the keys of one queue, during one transaction. Reads each key once at most. */
 export class SqliteKeyLimits implements KeyLimitStore {
+  readonly statements: Statements
+  readonly queue: QueueRow
   readonly #known = new Map<string, KeyLimits | undefined>()
 
-  constructor(
-    readonly statements: Statements,
-    readonly queue: QueueRow,
-  ) {}
+  constructor(statements: Statements, queue: QueueRow) {
+    this.statements = statements
+    this.queue = queue
+  }
 
   read(key: string): KeyLimits | undefined {
     if (this.queue.keyLimits === 0) return undefined

@@ -9,16 +9,18 @@ export type Form =
 export const TICK_MS = 70
 
 export class Code {
+  readonly now: () => number
+  readonly begin: (delivery: Delivery<unknown>) => Promise<unknown>
   beganAt: number | undefined
   toldAt: number | undefined
   /** The test's own way to end the code, for a case in which no cancel may reach it. */
   readonly #ending = new AbortController()
 
   /** `begin` brings the message into the state of the case. */
-  constructor(
-    readonly now: () => number,
-    readonly begin: (delivery: Delivery<unknown>) => Promise<unknown>,
-  ) {}
+  constructor(now: () => number, begin: (delivery: Delivery<unknown>) => Promise<unknown>) {
+    this.now = now
+    this.begin = begin
+  }
 
   end(): void {
     this.#ending.abort()

@@ -11,10 +11,13 @@ export const refused = () => Object.assign(new Error('connect ECONNREFUSED'), { 
 export const serverError = () => Object.assign(new Error('answered 500'), { status: 500 })
 
 export class Service {
+  readonly error: () => unknown
   isDown = true
   calls = 0
 
-  constructor(readonly error: () => unknown = refused) {}
+  constructor(error: () => unknown = refused) {
+    this.error = error
+  }
 
   /** Returns the number of the attempt. */
   call = ({ attempt }: { readonly attempt: number }): number => {

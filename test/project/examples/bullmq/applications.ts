@@ -39,6 +39,8 @@ export interface Settings {
 
 /** `perform` gets `{ id, attempt, data }`, and the library's own `job` or `delivery`. */
 export abstract class Application {
+  readonly url: string
+  readonly settings: Settings
   readonly name = randomUUID()
   /** The ids of the jobs that have begun. */
   readonly calls: string[] = []
@@ -48,10 +50,9 @@ export abstract class Application {
   readonly delays: number[] = []
   readonly attempts: Record<string, number>
 
-  constructor(
-    readonly url: string,
-    readonly settings: Settings,
-  ) {
+  constructor(url: string, settings: Settings) {
+    this.url = url
+    this.settings = settings
     this.attempts = settings.attempts ?? { mail: 3, pdf: 1 }
   }
 }

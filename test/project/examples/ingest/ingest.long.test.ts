@@ -40,6 +40,9 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 /** One queue of documents, with its API, its index and its worker. */
 class Ingest {
+  readonly address: Address
+  readonly inbox: Inbox
+  readonly api: Api
   readonly #random = new Random(1)
   readonly #index: SearchIndex
   #worker: Child<'stopped'>
@@ -51,11 +54,10 @@ class Ingest {
     return new Ingest(address, inbox, api)
   }
 
-  constructor(
-    readonly address: Address,
-    readonly inbox: Inbox,
-    readonly api: Api,
-  ) {
+  constructor(address: Address, inbox: Inbox, api: Api) {
+    this.address = address
+    this.inbox = inbox
+    this.api = api
     this.#index = new SearchIndex(join(folder, `${address.server.kind}-${address.name}.db`))
     onTestFinished(() => void this.#index.database.close())
     // The trigger sees the very instant of a mark, so a chunk that is saved a moment later cannot hide an early one.

@@ -13,11 +13,11 @@ const graphile = await importPeer('graphile-worker')
 const BOSS_STATES = { created: 'ready', retry: 'ready', active: 'claimed', completed: 'done', failed: 'dead' }
 
 abstract class OnPostgres extends Application {
-  constructor(
-    readonly server: PostgresServer,
-    settings,
-  ) {
+  readonly server: PostgresServer
+
+  constructor(server: PostgresServer, settings) {
     super(server.url, settings)
+    this.server = server
   }
 }
 

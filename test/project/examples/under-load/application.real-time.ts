@@ -27,6 +27,8 @@ export interface Changes {
 
 /** Three copies of the program, each with its own connections, as three processes would run it. */
 export class Application {
+  readonly service: Service
+  readonly connect: () => Backend
   /** The rows that `markFailed` has got. */
   readonly marked: number[] = []
   /** The queue of the first copy. */
@@ -35,10 +37,10 @@ export class Application {
   readonly #stop = new AbortController()
   readonly #ends: Promise<unknown>[] = []
 
-  constructor(
-    readonly service: Service,
-    readonly connect: () => Backend,
-  ) {}
+  constructor(service: Service, connect: () => Backend) {
+    this.service = service
+    this.connect = connect
+  }
 
   async start({ edit = (program) => program, names, queue, worker }: Changes = {}): Promise<this> {
     const { service } = this

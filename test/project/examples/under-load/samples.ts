@@ -10,15 +10,14 @@ const SENDS_OR_RECEIVES = /^(\w+\.)?(enqueue\w*|publish|work|runWorker|take|tryT
 
 /** A sample is a block of code, or the options or a call that sends or receives, in a table behind its first column. */
 export class Samples {
+  readonly page: string
   readonly #text: string
   readonly #untaken: Set<string>
   readonly #blocks: string[]
 
   /** `page` is a name such as `from-bullmq`. With a `heading`, only that section counts. */
-  constructor(
-    readonly page: string,
-    heading?: string,
-  ) {
+  constructor(page: string, heading?: string) {
+    this.page = page
     const text = readFileSync(new URL(`../../../../docs/manual/${page}.md`, import.meta.url), 'utf8')
     this.#text = heading ? (text.split(/^## /m).find((section) => section.startsWith(heading)) ?? '') : text
     this.#blocks = blocksIn(`manual/${page}`).filter((code) => this.#text.includes(code))

@@ -50,6 +50,7 @@ class Outage {
 
 /** The jobs of one recipe, and the record of their calls. */
 export class Service {
+  readonly outage: Outage
   /** For the recipe's queue. */
   readonly name = randomUUID()
   /** The row of each call. */
@@ -60,7 +61,9 @@ export class Service {
   readonly ready = until('500 jobs have begun', () => this.isReady)
   readonly cleanUps: (() => unknown)[] = []
 
-  constructor(readonly outage: Outage) {}
+  constructor(outage: Outage) {
+    this.outage = outage
+  }
 
   /** Calls `send` for each row, from as many producers as there are lanes. */
   async produce(send: (job: { row: number; at: Date }) => Promise<unknown>): Promise<void> {

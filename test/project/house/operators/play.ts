@@ -41,17 +41,20 @@ export async function play(diagram: Diagram, scene: Scene): Promise<string> {
 }
 
 class Recorder {
+  readonly helpers: MarbleHelpers
+  readonly diagram: Diagram
+  readonly scene: Scene
   readonly #queues = new Map<string, TestQueue<string>>()
   /** The marks of each lane, by the name of its function. */
   readonly #lanes = new Map<string, string[]>()
   readonly #settlements: { readonly id: string; readonly outcome: string }[] = []
   #output = ''
 
-  constructor(
-    readonly helpers: MarbleHelpers,
-    readonly diagram: Diagram,
-    readonly scene: Scene,
-  ) {}
+  constructor(helpers: MarbleHelpers, diagram: Diagram, scene: Scene) {
+    this.helpers = helpers
+    this.diagram = diagram
+    this.scene = scene
+  }
 
   /** Returns the source of a queue whose arrivals are the row with this label. */
   source(label: string): millrace.QueueSource<string> {

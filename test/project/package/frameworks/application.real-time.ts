@@ -27,13 +27,15 @@ export async function installCopy(folder: string): Promise<Project> {
 }
 
 export class Application {
+  readonly project: Project
+  readonly redis: RedisServer
+  readonly port: number
   readonly url: string
 
-  private constructor(
-    readonly project: Project,
-    readonly redis: RedisServer,
-    readonly port: number,
-  ) {
+  private constructor(project: Project, redis: RedisServer, port: number) {
+    this.project = project
+    this.redis = redis
+    this.port = port
     this.url = `http://127.0.0.1:${port}`
   }
 

@@ -41,6 +41,7 @@ export function readTypes(root: string): Surface {
 }
 
 class TypeReader {
+  readonly checker: Checker
   readonly #surface: Surface = new Map()
   /** The path of each exported type. */
   readonly #exported = new Map<TypeSymbol, string>()
@@ -51,7 +52,9 @@ class TypeReader {
   /** The types that are being spelled out. One of them may contain itself. */
   readonly #open = new Set<Type>()
 
-  constructor(readonly checker: Checker) {}
+  constructor(checker: Checker) {
+    this.checker = checker
+  }
 
   addModule(module: TypeSymbol, prefix: string): void {
     for (const symbol of this.checker.getExportsOfModule(module)) {

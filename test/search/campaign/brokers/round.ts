@@ -44,17 +44,26 @@ export async function playBrokerRound(broker: BrokerName, seed: number): Promise
 }
 
 class BrokerRound {
+  readonly plan: Plan
+  readonly server: BrokerServer & { readonly nodes?: readonly BrokerServer[] }
+  readonly folder: string
+  readonly random: Random
   readonly #notes: Entry[] = []
   readonly #queues = new Map<string, RigQueue>()
   readonly #note = (note: Note, at = Date.now()): void => void this.#notes.push({ at, process: 'outside', ...note })
   #isSending = true
 
   constructor(
-    readonly plan: Plan,
-    readonly server: BrokerServer & { readonly nodes?: readonly BrokerServer[] },
-    readonly folder: string,
-    readonly random: Random,
-  ) {}
+    plan: Plan,
+    server: BrokerServer & { readonly nodes?: readonly BrokerServer[] },
+    folder: string,
+    random: Random,
+  ) {
+    this.plan = plan
+    this.server = server
+    this.folder = folder
+    this.random = random
+  }
 
   async play(): Promise<Round> {
     const { plan, server, folder } = this

@@ -12,6 +12,9 @@ const TROUBLES: readonly Behaviour[] = ['hangs', '503', 'hangs', '500', 'hangs',
 let lastId = 0
 
 export class Producer {
+  readonly program: ProgramName
+  readonly endpoints: Endpoints
+  readonly random: Random
   readonly queue: Queue<Job>
   /** When the enqueue of each healthy message began, by its id. */
   readonly sentAt = new Map<number, number>()
@@ -20,12 +23,10 @@ export class Producer {
   readonly #enqueues: Promise<unknown>[] = []
   #timer: NodeJS.Timeout | undefined
 
-  constructor(
-    readonly program: ProgramName,
-    backend: Backend,
-    readonly endpoints: Endpoints,
-    readonly random: Random,
-  ) {
+  constructor(program: ProgramName, backend: Backend, endpoints: Endpoints, random: Random) {
+    this.program = program
+    this.endpoints = endpoints
+    this.random = random
     this.queue = new Queue(program, { backend, perKey: {}, onWarning() {} })
   }
 

@@ -23,6 +23,9 @@ export interface Figures {
 }
 
 export class Play implements Program {
+  readonly scenario: Scenario
+  readonly rule: Rule
+  readonly sink: Sink
   readonly #store = simulatedStore()
   readonly #random: Random
   readonly #playMs: number
@@ -30,11 +33,10 @@ export class Play implements Program {
   readonly #queue: Queue<Payload>
   readonly #counts = { enqueued: 0, timedOut: 0, unmeasured: 0, measuredMs: 0 }
 
-  constructor(
-    readonly scenario: Scenario,
-    readonly rule: Rule,
-    readonly sink: Sink,
-  ) {
+  constructor(scenario: Scenario, rule: Rule, sink: Sink) {
+    this.scenario = scenario
+    this.rule = rule
+    this.sink = sink
     world.reset()
     this.#random = new Random(scenario.seed).split()
     this.#playMs = CALLS_IN_A_ROW * scenario.callMs

@@ -41,6 +41,9 @@ interface Job {
 }
 
 export class Service {
+  readonly usual: ServicePlan
+  readonly random: Random
+  readonly playMs: number
   readonly seen = { calls: 0, refused: 0, tookMs: 0, workMs: 0 }
   readonly #inPhase: ServicePlan
   #inside = 0
@@ -50,11 +53,10 @@ export class Service {
   #shared = { progress: 0, speed: 1, at: 0 }
   #bucket: { readonly tokens: number; readonly at: number }
 
-  constructor(
-    readonly usual: ServicePlan,
-    readonly random: Random,
-    readonly playMs: number,
-  ) {
+  constructor(usual: ServicePlan, random: Random, playMs: number) {
+    this.usual = usual
+    this.random = random
+    this.playMs = playMs
     this.#inPhase = { ...usual, ...usual.phase?.fields }
     this.#bucket = { tokens: usual.capacity, at: world.now }
   }

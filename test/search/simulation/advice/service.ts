@@ -30,14 +30,15 @@ const SPREADS = {
 const SLOWDOWNS = { fail: 0.2, refuse: 0, crawl: 8, hang: 1e6 }
 
 export class Service {
+  readonly plan: ServicePlan
+  readonly random: Random
   readonly #freeAt: number[]
   #factors: number[] = []
   #window = { second: 0, calls: 0 }
 
-  constructor(
-    readonly plan: ServicePlan,
-    readonly random: Random,
-  ) {
+  constructor(plan: ServicePlan, random: Random) {
+    this.plan = plan
+    this.random = random
     this.#freeAt = Array(plan.capacity ?? 0).fill(0)
   }
 

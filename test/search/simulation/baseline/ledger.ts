@@ -41,11 +41,13 @@ export interface Figures {
 }
 
 export class Ledger {
+  readonly service: Service
   readonly messages: Message[] = []
   readonly costs = { calls: 0, repeats: 0 }
   readonly #random: Random
 
-  constructor(readonly service: Service) {
+  constructor(service: Service) {
+    this.service = service
     this.#random = new Random(-service.seed)
   }
 

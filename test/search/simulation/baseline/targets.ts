@@ -11,11 +11,14 @@ import { QUOTA_MS, type Target, type Trouble, upAt } from './service.ts'
 const SAVE_MS = 20
 
 export class Targets {
+  readonly ledger: Ledger
   readonly #effects = new Set<string>()
   #inFlight = 0
   #quota = { used: 0, untilMs: 0 }
 
-  constructor(readonly ledger: Ledger) {}
+  constructor(ledger: Ledger) {
+    this.ledger = ledger
+  }
 
   async call(target: Target, { of, index }: Row<number>, signal: AbortSignal): Promise<void> {
     signal.throwIfAborted()

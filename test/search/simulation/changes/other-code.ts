@@ -10,12 +10,15 @@ export const TARGETS = {
 }
 
 export class OtherCode {
+  readonly target: keyof typeof TARGETS | undefined
   writes = 0
   /** The last write to each object. */
   readonly #stamps = new Map<object, number>()
   readonly #overwritten = new Set<object>()
 
-  constructor(readonly target: keyof typeof TARGETS | undefined) {}
+  constructor(target: keyof typeof TARGETS | undefined) {
+    this.target = target
+  }
 
   /** Writes once: soon enough to meet the call that has got the row, or late enough to meet its wait. */
   async writeLater(row: Row): Promise<void> {

@@ -28,6 +28,7 @@ const TIMEOUT_MS = 1_000
 const MAX_MS = 3_600_000
 
 export class ChangePlay {
+  readonly scenario: ChangeScenario
   readonly #backend = witnessed(simulatedStore(), () => {})
   readonly #violations: Violation[] = []
   readonly #lines: string[] = []
@@ -36,7 +37,8 @@ export class ChangePlay {
   readonly #otherCode: OtherCode
   #failedChanges = 0
 
-  constructor(readonly scenario: ChangeScenario) {
+  constructor(scenario: ChangeScenario) {
+    this.scenario = scenario
     world.reset()
     this.#otherCode = new OtherCode(scenario.otherCodeWritesTo)
   }

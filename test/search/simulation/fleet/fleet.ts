@@ -31,16 +31,18 @@ export function workerName(place: number): string {
 }
 
 export class Fleet<Opened> {
+  readonly random: Random
+  readonly open: (backend: Link) => Opened
+  readonly network: Partial<Network>
   readonly store: Backend
   /** Those of the last deploy. */
   workers: Worker[] = []
 
   /** Begins a new play, and so drops the timers of the last. `open` makes the queues of one process. */
-  constructor(
-    readonly random: Random,
-    readonly open: (backend: Link) => Opened,
-    readonly network: Partial<Network> = {},
-  ) {
+  constructor(random: Random, open: (backend: Link) => Opened, network: Partial<Network> = {}) {
+    this.random = random
+    this.open = open
+    this.network = network
     world.reset()
     this.store = simulatedStore()
   }

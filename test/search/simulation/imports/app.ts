@@ -12,16 +12,20 @@ const MAX_CALL_MS = 400
 export class BadRow extends Error {}
 
 export class App {
+  readonly setting: Setting
+  readonly scenario: ImportScenario
+  readonly journal: Journal
+  readonly endShift: () => void
   #calls = 0
   #rows = 0
   #downUntil = 0
 
-  constructor(
-    readonly setting: Setting,
-    readonly scenario: ImportScenario,
-    readonly journal: Journal,
-    readonly endShift: () => void,
-  ) {}
+  constructor(setting: Setting, scenario: ImportScenario, journal: Journal, endShift: () => void) {
+    this.setting = setting
+    this.scenario = scenario
+    this.journal = journal
+    this.endShift = endShift
+  }
 
   /** One call of the database. It takes all of `lines` or none. */
   async call(job: string, lines: readonly Line[]): Promise<void> {

@@ -57,10 +57,13 @@ export function edited(lines: readonly Line[], edit: Edit | undefined): readonly
 }
 
 class Article {
-  constructor(
-    readonly id: number,
-    public price: number,
-  ) {}
+  readonly id: number
+  public price: number
+
+  constructor(id: number, price: number) {
+    this.id = id
+    this.price = price
+  }
 }
 
 class PrivateArticle {

@@ -35,6 +35,7 @@ const MAX_READS = 300
 const MAX_STEPS = 200_000
 
 export class ImportPlay {
+  readonly scenario: ImportScenario
   readonly #journal = new Journal()
   readonly #store = simulatedStore()
   /** The wrapper hides the store's scheduler, which has no timers. */
@@ -42,7 +43,8 @@ export class ImportPlay {
   #setting: Setting
   #isOver = false
 
-  constructor(readonly scenario: ImportScenario) {
+  constructor(scenario: ImportScenario) {
+    this.scenario = scenario
     world.reset()
     this.#setting = { number: 0, shift: {}, splits: [], lines: fileOf(scenario.rows, scenario.badRows) }
   }

@@ -9,17 +9,14 @@ import { operatorsOf } from './pipeline.ts'
 import type { ImportScenario } from './scenario.ts'
 
 export class Worker {
+  readonly link: Link
   readonly app: App
   hasEnded = false
   readonly #shutdown = new AbortController()
   #isEnding = false
 
-  constructor(
-    readonly link: Link,
-    setting: Setting,
-    scenario: ImportScenario,
-    journal: Journal,
-  ) {
+  constructor(link: Link, setting: Setting, scenario: ImportScenario, journal: Journal) {
+    this.link = link
     this.app = new App(setting, scenario, journal, () => this.end(setting.shift.end?.isKill))
   }
 

@@ -15,16 +15,14 @@ export interface Delay {
 
 /** The facts of the play with the troubled key, beside those of the calm play. */
 export class Pair extends Facts {
+  readonly calm: Facts
   declare readonly scenario: IsolationScenario
   /** The message that has lost the most time. One that never ends counts until the workers stop. */
   readonly latest = { id: '', ms: 0 }
 
-  constructor(
-    journal: Journal,
-    scenario: IsolationScenario,
-    readonly calm: Facts,
-  ) {
+  constructor(journal: Journal, scenario: IsolationScenario, calm: Facts) {
     super(journal, scenario)
+    this.calm = calm
     const ends = new Map(endsOf(this).map(({ id, at }) => [id, at]))
     const { at: stoppedAt } = (journal.all('stopping')[0] ?? journal.entries.at(-1)) as Entry
     for (const { id, at } of endsOf(calm)) {

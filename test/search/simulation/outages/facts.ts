@@ -28,6 +28,8 @@ export function lastCallMsOf(scenario: OutageScenario): number {
 }
 
 export class Facts {
+  readonly scenario: OutageScenario
+  readonly journal: Journal
   readonly good: readonly Fate[]
   readonly bad: readonly Fate[]
   /** When the outage ends, or 0 without one. */
@@ -36,10 +38,9 @@ export class Facts {
   readonly hasDisguisedPoison: boolean
   readonly asksForOrder: boolean
 
-  constructor(
-    readonly scenario: OutageScenario,
-    readonly journal: Journal,
-  ) {
+  constructor(scenario: OutageScenario, journal: Journal) {
+    this.scenario = scenario
+    this.journal = journal
     const { outage, messages, poison, perKey, oneAtATime = false } = scenario
     this.upAtMs = outage ? BEGIN_MS + outage.ms : 0
     const fates = messages.map((message) => this.#fateOf(message))

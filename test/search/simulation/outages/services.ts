@@ -26,10 +26,13 @@ export function isBad({ isPoison, row = BAD_ROW }: Item): boolean {
 }
 
 export class Services {
-  constructor(
-    readonly scenario: OutageScenario,
-    readonly journal: Journal,
-  ) {}
+  readonly scenario: OutageScenario
+  readonly journal: Journal
+
+  constructor(scenario: OutageScenario, journal: Journal) {
+    this.scenario = scenario
+    this.journal = journal
+  }
 
   async pay(item: Item): Promise<Item> {
     this.journal.onCall('paid', [item])

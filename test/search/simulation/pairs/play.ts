@@ -29,6 +29,9 @@ const STATUS: Partial<Record<Trouble, number>> = {
 const TEXT = 'x'.repeat(998)
 
 export class Play implements Facts {
+  readonly row: Row
+  readonly consumer: Consumer
+  readonly trouble: Trouble
   readonly messages: Message[] = []
   readonly grants = new Map<number, Grant>()
   readonly samples: QueueStats[] = []
@@ -39,12 +42,10 @@ export class Play implements Facts {
   readonly #random: Random
   readonly #links: Link[] = []
 
-  constructor(
-    readonly row: Row,
-    readonly consumer: Consumer,
-    readonly trouble: Trouble,
-    seed: number,
-  ) {
+  constructor(row: Row, consumer: Consumer, trouble: Trouble, seed: number) {
+    this.row = row
+    this.consumer = consumer
+    this.trouble = trouble
     this.#random = new Random(seed)
     const network = { isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
     this.#fleet = new Fleet(this.#random, (backend) => this.#open(backend), network)

@@ -49,11 +49,13 @@ export function drawChain(random: Random): PipelineScenario {
 }
 
 class ChainDrawing {
+  readonly random: Random
   readonly #isSteady: true | undefined
   readonly #prefetches: boolean
   #names = 0
 
-  constructor(readonly random: Random) {
+  constructor(random: Random) {
+    this.random = random
     this.#isSteady = random.chance(0.9) || undefined
     this.#prefetches = random.chance(0.6)
   }

@@ -50,6 +50,8 @@ export interface Life {
 }
 
 export class Facts {
+  readonly journal: Journal
+  readonly scenario: PipelineScenario
   readonly steps: readonly Step[]
   readonly claims: Claim[] = []
   readonly workers: readonly Life[]
@@ -58,10 +60,9 @@ export class Facts {
   /** All workers are sound, and no call has hung. */
   readonly isCalm: boolean
 
-  constructor(
-    readonly journal: Journal,
-    readonly scenario: PipelineScenario,
-  ) {
+  constructor(journal: Journal, scenario: PipelineScenario) {
+    this.journal = journal
+    this.scenario = scenario
     this.steps = allStepsOf(scenario.pipeline)
     this.#readClaims()
     const names = new Set(journal.entries.map(({ process }) => process).filter((name) => name !== 'outside'))

@@ -38,6 +38,7 @@ export type Entry<Type extends Note['type'] = Note['type']> = Note & {
 }
 
 export class Journal {
+  readonly onNote: (entry: Entry) => void
   readonly entries: Entry[] = []
   readonly #byType = new Map<Note['type'], Entry[]>()
   /** The fence of each claim, by its token. */
@@ -47,7 +48,9 @@ export class Journal {
   /** The ids in the queue of `setAside`, which stores each id once. */
   readonly #setAside = new Set<string>()
 
-  constructor(readonly onNote: (entry: Entry) => void) {}
+  constructor(onNote: (entry: Entry) => void) {
+    this.onNote = onNote
+  }
 
   note(process: string, note: Note): void {
     const entry = Object.assign({ index: this.entries.length, at: world.elapsedMs, process }, note)

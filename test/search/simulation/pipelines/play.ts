@@ -53,6 +53,7 @@ export function linesOf({ journal, scenario: { pipeline, ...rest } }: Facts): st
 }
 
 export class PipelinePlay {
+  readonly scenario: PipelineScenario
   readonly #journal = new Journal((entry) => this.#onNote(entry))
   readonly #store = simulatedStore() as MemoryBackend
   readonly #workers: Worker[] = []
@@ -71,7 +72,8 @@ export class PipelinePlay {
   #isDone = false
   #isOver = false
 
-  constructor(readonly scenario: PipelineScenario) {
+  constructor(scenario: PipelineScenario) {
+    this.scenario = scenario
     world.reset()
     this.#incidents = [...scenario.incidents]
     this.#queues = new Queues(this.#store, scenario, this.#journal)

@@ -12,13 +12,16 @@ import { settingsOf } from './store.ts'
 const READ_MS = 20
 
 export class Queues {
+  readonly store: Backend
+  readonly scenario: PipelineScenario
+  readonly journal: Journal
   readonly #inputs: Queue<string>[] = []
 
-  constructor(
-    readonly store: Backend,
-    readonly scenario: PipelineScenario,
-    readonly journal: Journal,
-  ) {}
+  constructor(store: Backend, scenario: PipelineScenario, journal: Journal) {
+    this.store = store
+    this.scenario = scenario
+    this.journal = journal
+  }
 
   async produce(): Promise<void> {
     const { pipeline, troubled } = this.scenario

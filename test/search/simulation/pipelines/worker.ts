@@ -15,17 +15,20 @@ export function stopBoundMs({ source }: PipelineScenario): number {
 }
 
 export class Worker {
+  readonly link: Link
+  readonly scenario: PipelineScenario
+  readonly journal: Journal
   readonly #shutdown = new AbortController()
   readonly #sources: QueueSource<string>[] = []
   #app: App | undefined
   #hasEnded = false
   #isGone = false
 
-  constructor(
-    readonly link: Link,
-    readonly scenario: PipelineScenario,
-    readonly journal: Journal,
-  ) {}
+  constructor(link: Link, scenario: PipelineScenario, journal: Journal) {
+    this.link = link
+    this.scenario = scenario
+    this.journal = journal
+  }
 
   get name(): string {
     return this.link.process.name

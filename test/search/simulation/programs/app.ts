@@ -34,6 +34,9 @@ interface Host {
 }
 
 export class App {
+  readonly host: Host
+  readonly run: Run
+  readonly input: Input
   readonly workflow: Host['workflow']
   readonly task: Host['task']
   /** The conditions of a program read this. All branches write it, so it also depends on the order of their results. */
@@ -48,11 +51,10 @@ export class App {
   readonly #sides: Record<string, boolean> = {}
   readonly #values = new Set<string>()
 
-  constructor(
-    readonly host: Host,
-    readonly run: Run,
-    readonly input: Input,
-  ) {
+  constructor(host: Host, run: Run, input: Input) {
+    this.host = host
+    this.run = run
+    this.input = input
     this.workflow = host.workflow
     this.task = host.task
     this.#journal = host.service.journal

@@ -50,9 +50,12 @@ export type Entry<Type extends Note['type'] = Note['type']> = Extract<Note, { ty
 const LEFT_OUT = new Set(['work', 'lives', 'sides'])
 
 export class Journal {
+  readonly onNote: (note: Note) => void
   readonly entries: Entry[] = []
 
-  constructor(readonly onNote: (note: Note) => void) {}
+  constructor(onNote: (note: Note) => void) {
+    this.onNote = onNote
+  }
 
   note(note: Note): void {
     this.entries.push(Object.assign({ at: world.now, process: world.current.name }, note))

@@ -8,14 +8,15 @@ import type { ProgramScenario } from './scenario.ts'
 import type { Service } from './service.ts'
 
 export class Operator {
+  readonly backend: Backend
+  readonly service: Service
   readonly #workflow: Workflow<Input>
   readonly #journal: Journal
   #values = 0
 
-  constructor(
-    readonly backend: Backend,
-    readonly service: Service,
-  ) {
+  constructor(backend: Backend, service: Service) {
+    this.backend = backend
+    this.service = service
     this.#workflow = new Workflow('flow', { backend })
     this.#journal = service.journal
   }

@@ -37,6 +37,7 @@ const MAX_MS = 600_000
 const MAX_STEPS = 100_000
 
 export class ProgramPlay {
+  readonly scenario: ProgramScenario
   readonly #journal = new Journal((note) => this.#onNote(note))
   readonly #service = new Service(this.#journal)
   readonly #store = simulatedStore()
@@ -50,7 +51,8 @@ export class ProgramPlay {
   #beats: number
   #isOver = false
 
-  constructor(readonly scenario: ProgramScenario) {
+  constructor(scenario: ProgramScenario) {
+    this.scenario = scenario
     world.reset()
     this.#incidents = [...scenario.incidents]
     this.#beats = -scenario.calmBeats

@@ -30,10 +30,13 @@ interface Caller {
 const RETRIES_NEEDED = { 'at first': 0, 'until a retry': 1, 'until two retries': 2, always: Number.POSITIVE_INFINITY }
 
 export class Service {
+  readonly journal: Journal
   readonly tenants = new AsyncLocalStorage<string>()
   readonly #repairs = new Map<string, number>()
 
-  constructor(readonly journal: Journal) {}
+  constructor(journal: Journal) {
+    this.journal = journal
+  }
 
   /** The operator calls this before each retry of a run. */
   repair(run: string): void {

@@ -14,13 +14,16 @@ import type { Functions } from './source.ts'
 const LEASE_MS = 1_000
 
 export class Worker {
+  readonly link: Link
+  readonly version: number
+  readonly functions: Functions
   readonly #shutdown = new AbortController()
 
-  constructor(
-    readonly link: Link,
-    readonly version: number,
-    readonly functions: Functions,
-  ) {}
+  constructor(link: Link, version: number, functions: Functions) {
+    this.link = link
+    this.version = version
+    this.functions = functions
+  }
 
   stop(): void {
     this.#shutdown.abort()

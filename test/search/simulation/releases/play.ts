@@ -49,6 +49,7 @@ function steady(share: number, ids = new Random(0)): Random {
 }
 
 class Play {
+  readonly program: Program
   readonly #store = simulatedStore()
   readonly #services = new Map<Call, Service>()
   readonly #messages: { attempts: number; calledAt: number[]; endedAt?: number; isDead?: boolean }[]
@@ -58,7 +59,8 @@ class Play {
   readonly #warnings: string[] = []
   #error: string | undefined
 
-  constructor(readonly program: Program) {
+  constructor(program: Program) {
+    this.program = program
     this.#messages = Array.from({ length: program.messages }, () => ({ attempts: 0, calledAt: [] }))
   }
 

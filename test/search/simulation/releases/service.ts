@@ -7,6 +7,8 @@ import type { Call, Item, Outage, Program, Trouble } from './program.ts'
 type Visit = Item & { readonly visit: number }
 
 export class Service {
+  readonly plan: Call
+  readonly program: Program
   /** The calls that it has not refused with a 429. */
   paid = 0
   /** For each item, how often it has come. */
@@ -15,10 +17,10 @@ export class Service {
   readonly #used = new Map<string, number>()
   #brokenCalls = 0
 
-  constructor(
-    readonly plan: Call,
-    readonly program: Program,
-  ) {}
+  constructor(plan: Call, program: Program) {
+    this.plan = plan
+    this.program = program
+  }
 
   async call(items: readonly Item[]): Promise<void> {
     const { ms, jitterMs, troubles } = this.plan

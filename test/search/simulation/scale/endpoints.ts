@@ -11,13 +11,15 @@ import { CALL_MS, isActive, mayHaveEffect } from './load.ts'
 const RESTART_MS = 5 * SECOND
 
 export class Endpoints {
+  readonly ledger: Ledger
+  readonly random: Random
   #inFlight = 0
   #fallenUntilMs = 0
 
-  constructor(
-    readonly ledger: Ledger,
-    readonly random: Random,
-  ) {}
+  constructor(ledger: Ledger, random: Random) {
+    this.ledger = ledger
+    this.random = random
+  }
 
   get hasFallen(): boolean {
     return world.elapsedMs < this.#fallenUntilMs

@@ -43,13 +43,16 @@ export function idIn(url = ''): number {
 }
 
 export class Ledger {
+  readonly load: Load
   readonly messages: Message[] = []
   readonly periods: (Figures & { readonly endMs: number })[] = []
   readonly crashes: string[] = []
   /** Of the current period. */
   costs = { ...NO_COSTS }
 
-  constructor(readonly load: Load) {}
+  constructor(load: Load) {
+    this.load = load
+  }
 
   get healthy(): Message[] {
     return this.messages.filter(({ trouble }) => !trouble)

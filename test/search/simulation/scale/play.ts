@@ -33,16 +33,17 @@ export interface Watcher {
 }
 
 export class Play {
+  readonly load: Load
+  readonly watcher?: Watcher | undefined
   readonly #ledger: Ledger
   readonly #endpoints: Endpoints
   readonly #fleet: Fleet<Connection>
   readonly #client: Connection
   #isEnding = false
 
-  constructor(
-    readonly load: Load,
-    readonly watcher?: Watcher,
-  ) {
+  constructor(load: Load, watcher?: Watcher) {
+    this.load = load
+    this.watcher = watcher
     const random = new Random(load.seed)
     this.#ledger = new Ledger(load)
     this.#endpoints = new Endpoints(this.#ledger, random.split())

@@ -23,9 +23,12 @@ const KEY_TROUBLES = ['refuses', 'refuses', 'hangs', 'hangs', 'is slow', 'says l
 type Arrival = Omit<Message, 'n'>
 
 class StepDrawer {
+  readonly random: Random
   #count = 0
 
-  constructor(readonly random: Random) {}
+  constructor(random: Random) {
+    this.random = random
+  }
 
   pipeline(): Steps {
     const { random } = this

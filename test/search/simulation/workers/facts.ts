@@ -13,14 +13,15 @@ export interface Fate extends Message {
 }
 
 export class Facts {
+  readonly scenario: WorkerScenario
+  readonly journal: Journal
   readonly fates: readonly Fate[]
   /** When each call has succeeded. */
   readonly #successes = new Map<string, number[]>()
 
-  constructor(
-    readonly scenario: WorkerScenario,
-    readonly journal: Journal,
-  ) {
+  constructor(scenario: WorkerScenario, journal: Journal) {
+    this.scenario = scenario
+    this.journal = journal
     for (const { item, detail, atMs } of journal.calls.filter(({ kind }) => kind !== 'failed')) {
       const call = `${detail} ${nameOf(item)}`
       this.#successes.set(call, [...(this.#successes.get(call) ?? []), atMs])

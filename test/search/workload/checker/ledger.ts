@@ -85,6 +85,7 @@ const NO_ANSWER = { at: Number.POSITIVE_INFINITY, tick: Number.POSITIVE_INFINITY
 const PLAIN_QUEUES = ['jobs', 'next']
 
 export class Ledger {
+  readonly facts: Facts
   /** The messages of the plain queues. */
   readonly messages: Message[] = []
   /** The claims of the plain queues, by their fences. */
@@ -95,10 +96,8 @@ export class Ledger {
   readonly #messages = new Map<string, Message>()
   readonly #claimsByToken = new Map<string, Granted>()
 
-  constructor(
-    history: readonly Entry[],
-    readonly facts: Facts,
-  ) {
+  constructor(history: readonly Entry[], facts: Facts) {
+    this.facts = facts
     for (const [index, entry] of history.entries())
       append(this.#notes, entry.type, Object.assign(entry, { tick: facts.isExact ? index : entry.at }))
     this.#readCalls()

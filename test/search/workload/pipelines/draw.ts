@@ -47,14 +47,16 @@ export function drawPipeline(random: Random, mood: Mood): Pipeline {
 }
 
 class Drawing {
+  readonly random: Random
+  readonly mood: Mood
   #names = 0
   /** How many `mapParts` stand around the step that is being drawn. */
   #rejoins = 0
 
-  constructor(
-    readonly random: Random,
-    readonly mood: Mood,
-  ) {}
+  constructor(random: Random, mood: Mood) {
+    this.random = random
+    this.mood = mood
+  }
 
   pipeline(): Pipeline {
     const { random } = this

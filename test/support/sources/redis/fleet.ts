@@ -28,6 +28,8 @@ class Listener extends DriverClient {
 }
 
 export class Fleet {
+  readonly target: RedisTarget
+  readonly serverOf: (key: string) => Promise<RedisServer>
   readonly producer: Queue<string>
   readonly handled: string[] = []
   /** In the order of the server's list. */
@@ -36,10 +38,12 @@ export class Fleet {
   claims = 0
 
   constructor(
-    readonly target: RedisTarget,
-    readonly serverOf: (key: string) => Promise<RedisServer>,
+    target: RedisTarget,
+    serverOf: (key: string) => Promise<RedisServer>,
     options: Partial<QueueOptions<string>> = {},
   ) {
+    this.target = target
+    this.serverOf = serverOf
     this.producer = queueOn(backendOn(target), options)
   }
 

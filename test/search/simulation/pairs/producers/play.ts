@@ -22,6 +22,8 @@ const CALL_EVERY_MS = 400
 type Send = (payload: string, options: Options) => Promise<unknown>
 
 export class ProducerPlay implements Facts {
+  readonly row: Row
+  readonly scene: Scene
   readonly calls: Call[] = []
   readonly arrivals: Arrival[] = []
   readonly warnings: string[] = []
@@ -29,11 +31,9 @@ export class ProducerPlay implements Facts {
   readonly #fleet: Fleet<Link>
   readonly #random: Random
 
-  constructor(
-    readonly row: Row,
-    readonly scene: Scene,
-    seed: number,
-  ) {
+  constructor(row: Row, scene: Scene, seed: number) {
+    this.row = row
+    this.scene = scene
     this.#random = new Random(seed)
     const network = { isOrdered: seed % 2 === 1, latencyMs: 1 + this.#random.below(10) }
     this.#fleet = new Fleet(this.#random, (link) => link, network)

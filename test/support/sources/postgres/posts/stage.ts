@@ -16,11 +16,15 @@ export async function peeked(queue: Queue<string>): Promise<string[]> {
 }
 
 export class Stage {
-  constructor(
-    readonly server: PostgresServer,
-    readonly rig: Rig,
-    readonly schema = rig.schema,
-  ) {}
+  readonly server: PostgresServer
+  readonly rig: Rig
+  readonly schema: typeof rig.schema
+
+  constructor(server: PostgresServer, rig: Rig, schema = rig.schema) {
+    this.server = server
+    this.rig = rig
+    this.schema = schema
+  }
 
   /** Takes the lock of the queue `jobs`, as a slow call would. */
   holdLock(): Promise<Release> {

@@ -1,10 +1,10 @@
 /**
- * A step of the build. Writes the two modules that `millrace/internal/rxjs` can mean, with the names that the joined files import.
+ * The step after tsdown. Writes the two modules that `millrace/internal/rxjs` can mean, with the names that the joined files import.
  *
  * Node takes the one that loads only the files of those names. Bundlers take the one that imports `rxjs` as the user does, so an
  * alias or an `external` of the user holds for Millrace too. docs/decisions/0035-cold-start.md has the reasons.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 
 const DIST = new URL('../dist/', import.meta.url)
 const INDEX = readFileSync(new URL('../node_modules/rxjs/dist/esm/index.js', import.meta.url), 'utf8')
@@ -23,8 +23,7 @@ function pathOf(name: string): string {
   return `rxjs/${path}`
 }
 
-const files = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'))
-const names = [...new Set(files.flatMap(namesIn))].sort()
+const names = [...new Set(globSync('**/*.js', { cwd: DIST }).flatMap(namesIn))].sort()
 
 const list = names.join(', ')
 

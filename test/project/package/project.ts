@@ -38,13 +38,13 @@ export class Project {
     return run(this.folder, command, this.#options)
   }
 
-  /** Runs Node. Returns its output, the loaded files, and the modules of Millrace in those files, such as `queue/enqueue.js`. */
+  /** Runs Node. Returns its output, the loaded files, and the modules of Millrace in those files, such as `queue/enqueue.ts`. */
   async watch(...args: string[]): Promise<{ output: string; files: string[]; modules: string[] }> {
     const all = await this.run('node', `--require=${join(ROOT, 'test/project/package/list-files.cjs')}`, ...args)
     const end = all.lastIndexOf('\n')
     const files: string[] = JSON.parse(all.slice(end))
     // In a joined file, each module begins with its path.
-    const modulesIn = (file: string) => readFileSync(file, 'utf8').match(/(?<=^\/\/(#region)? )\S+\.js$/gm) ?? []
+    const modulesIn = (file: string) => readFileSync(file, 'utf8').match(/(?<=^\/\/(#region)? src\/)\S+\.ts$/gm) ?? []
     const modules = files.filter((file) => file.includes('/millrace/dist/')).flatMap(modulesIn)
     return { output: all.slice(0, end), files, modules }
   }

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { globSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, it } from 'vitest'
 import { brokenLinksOf, documentsIn } from '../../support/house/documents.ts'
@@ -30,6 +30,32 @@ describe.concurrent('the tarball', () => {
     const lines = BARE_ENTRIES.map((entry) => `import('${entry}').then((all) => all === require('${entry}'))`)
     const program = `Promise.all([${lines}]).then((same) => console.log(same.every(Boolean)))`
     expect(await bare.run('node', '--eval', program)).toBe('true\n')
+  })
+})
+
+it('has less than 3 MB', () => {
+  expect(statSync(tarball).size).toBeLessThan(3_000_000)
+})
+
+describe('the code', () => {
+  const cwd = join(bare.folder, 'node_modules/millrace/dist')
+  const filesWith = (text: string) =>
+    globSync('**/*.{js,cjs}', { cwd })
+      .filter((file) => readFileSync(join(cwd, file), 'utf8').includes(text))
+      .sort()
+
+  it.each([
+    ['the Lua', 'function load_modules()', ['texts/sources-lua.cjs', 'texts/upgrade-lua.cjs']],
+    ['the page', '/*! uPlot', ['texts/page.cjs']],
+    ['the .proto files', 'package etcdserverpb;', ['texts/protos.cjs']],
+  ])('has %s once for both formats', (_, text, files) => {
+    expect(filesWith(text)).toEqual(files)
+  })
+
+  it.each(['abort-controller-x', 'hono', '@hono/node-server'])('has the licence of %s beside its code', (name) => {
+    const files = filesWith(`node_modules/${name}/`)
+    expect(files).not.toEqual([])
+    expect(filesWith(`/*! This file has code of ${name}.`)).toEqual(files)
   })
 })
 

@@ -20,7 +20,7 @@ project.write('worker.mjs', WORKER)
 
 it.each([
   ['57a0385', []],
-  ['6f59bc4', ['upgrade/old-store.js', 'upgrade/sqlite/tables.js']],
+  ['6f59bc4', ['upgrade/old-store.ts', 'upgrade/sqlite/tables.ts']],
 ])('opens a file of %s, and loads the code for old formats only if it needs that', async (release, expected) => {
   const file = join(project.folder, `${release}.db`)
   new Database(file).exec(readFileSync(fileOf(release, 'sqlite'), 'utf8')).close()

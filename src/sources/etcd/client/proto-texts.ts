@@ -1,2 +1,2 @@
-/** The `.proto` files of etcd3, by name. The build fills this in (`scripts/embed.ts`); the sources need no copy. */
+/** The `.proto` files of etcd3, by name. The build fills this in (`tsdown.config.ts`); the sources need no copy. */
 export const PROTO_TEXTS: Readonly<Record<string, string>> = {}

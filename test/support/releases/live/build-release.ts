@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('../../../..', import.meta.url))
 
-/** The scripts that make code, in the order of a build. No release has them all. */
+/** The scripts that make code in a commit without tsdown, in the order of its build. No release has them all. */
 const CODE_SCRIPTS = ['lay-out', 'embed-lua', 'embed', 'join', 'rxjs'].map((name) => `scripts/${name}.ts`)
 const NO_TYPES = ['--noCheck', '--declaration', 'false', '--declarationMap', 'false', '--sourceMap', 'false']
 
@@ -20,6 +20,8 @@ export function buildRelease(release: string, cwd: string): void {
 
 /** The arguments of Node for each step that makes a release's ES modules. The steps for types and CommonJS take much longer. */
 export function buildSteps(cwd: string): string[][] {
+  if (existsSync(join(cwd, 'tsdown.config.ts')))
+    return [['node_modules/.bin/tsdown', '--filter=modules', '--no-dts', '--log-level=warn'], ['scripts/rxjs.ts']]
   const scripts = CODE_SCRIPTS.filter((script) => existsSync(join(cwd, script)))
   const compiler = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json', ...NO_TYPES]
   return [compiler, ...scripts.map((script) => ['--import', 'tsx', script])]

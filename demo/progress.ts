@@ -1,5 +1,5 @@
 /** Shows the picture of the pipeline and a bar of progress. A terminal gets both in place. A log gets a few pictures, and each tenth. */
-import { drawReport, type FlowReport } from 'millrace'
+import { drawReport, type FlowReport } from '../src/index.ts'
 
 export interface Progress {
   /** A file has ended. */

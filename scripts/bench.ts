@@ -1,12 +1,12 @@
 /**
  * `npm run bench` lists the benches; `npm run bench -- NAME` runs `bench/NAME.ts`.
  *
- * It builds the package first, because a bench measures the published code: with tsconfig.bench.json `millrace` means dist.
+ * It builds the package first, because a bench measures the published code.
  * Further arguments go to the bench.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -17,8 +17,9 @@ else if (!existsSync(join(root, 'bench', `${name}.ts`))) refuse(name)
 else process.exitCode = build() || bench(name, args)
 
 function list(): void {
-  const files = readdirSync(join(root, 'bench')).filter((file) => file.endsWith('.ts'))
-  const benches = files.map((file) => file.slice(0, -'.ts'.length))
+  const benches = globSync('*.ts', { cwd: join(root, 'bench') })
+    .map((file) => basename(file, '.ts'))
+    .sort()
   console.log('npm run bench -- NAME, where NAME is one of:')
   for (const each of benches) console.log(`  ${each.padEnd(24)} ${summaryOf(each)}`)
 }
@@ -41,7 +42,6 @@ function build(): number {
 }
 
 function bench(name: string, args: readonly string[]): number {
-  const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, 'tsconfig.bench.json') }
-  const node = ['--expose-gc', '--import', 'tsx', join(root, 'bench', `${name}.ts`), ...args]
-  return spawnSync(process.execPath, node, { cwd: root, stdio: 'inherit', env }).status ?? 1
+  const node = ['--expose-gc', join(root, 'bench', `${name}.ts`), ...args]
+  return spawnSync(process.execPath, node, { cwd: root, stdio: 'inherit' }).status ?? 1
 }

@@ -76,7 +76,8 @@ try {
     mkdirSync(folder)
     return install(folder)
   })
-  process.exitCode = spawnSync('tsx', ['scripts/conformance.ts', ...binaries], { stdio: 'inherit' }).status ?? 1
+  process.exitCode =
+    spawnSync(process.execPath, ['scripts/conformance.ts', ...binaries], { stdio: 'inherit' }).status ?? 1
 } finally {
   rmSync(parent, { recursive: true, force: true })
 }

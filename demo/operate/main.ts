@@ -8,11 +8,14 @@
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { sqliteBackend } from 'millrace/sqlite'
 import { serveStore } from '../../src/cli/serve.ts'
 import { shellWord } from '../../src/contract/text/safe-text.ts'
-import { playBadDays } from './bad-days.ts'
-import { Shop } from './shop.ts'
+import { sqliteBackend } from '../../src/sources/sqlite/index.ts'
+import '../../scripts/from-sources.ts'
+
+// These import `millrace`, which must be the same copy as that of the server.
+const { playBadDays } = await import('./bad-days.ts')
+const { Shop } = await import('./shop.ts')
 
 const stop = new AbortController()
 // npm passes a Ctrl-C on, so the signal comes twice.

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import type { Delivery } from 'millrace'
-import { queues } from './lib/queues'
+import { queues } from './lib/queues.ts'
 
 async function send({ payload, signal }: Delivery<{ to: string }>): Promise<void> {
   console.log(`sending to ${JSON.stringify(payload.to)}`)

@@ -2,13 +2,21 @@
  * The findings. The comment of a code says what the code means. A scene in virtual time then causes the trouble, so the
  * page quotes the sentence and the remedy that a real diagnosis gives.
  */
-import { type Backend, BackendUnavailableError, consume, type FindingCode, Queue, type QueueOptions } from 'millrace'
-import { memoryBackend } from 'millrace/memory'
-import { marbles } from 'millrace/testing'
-import { type Run, Workflow } from 'millrace/workflow'
+
 import { firstValueFrom, interval, timer } from 'rxjs'
 import type { WorkflowFinding } from '../../src/contract/monitoring/finding.ts'
 import { diagnoseWorkflow } from '../../src/diagnosis/workflow-findings.ts'
+import {
+  type Backend,
+  BackendUnavailableError,
+  consume,
+  type FindingCode,
+  Queue,
+  type QueueOptions,
+} from '../../src/index.ts'
+import { memoryBackend } from '../../src/sources/memory/index.ts'
+import { marbles } from '../../src/testing/index.ts'
+import { type Run, Workflow } from '../../src/workflow/index.ts'
 import { blocks, code, heading, type ReferencePage } from '../page.ts'
 import { commentIn, parse } from './comments.ts'
 

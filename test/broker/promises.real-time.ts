@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { REAL_CLOCK } from '../../src/contract/runtime/clock.ts'
 import { numbers, type Rig, type RigQueue } from '../support/broker/rigs/rig.ts'
 import { Child } from '../support/child.ts'
+import { FROM_SOURCES } from '../support/entry-files.ts'
 import { scaled } from '../support/scale.ts'
 import type { BrokerServer } from '../support/servers/brokers.ts'
 import { ignoreStalls } from '../support/steady-clock.ts'
@@ -150,7 +151,7 @@ export function outlastsCrashes(rig: Rig, server: BrokerServer, filled: Filled):
   it('loses no message when a worker is killed', async () => {
     const queue = await filled('kill', 60, SHORT_LEASE_MS)
     const args = [rig.name, `${server.port}`, 'kill', `${SHORT_LEASE_MS}`]
-    const worker = new Child<number | 'hangs'>(WORKER, args, [process.execPath, '--import=tsx'])
+    const worker = new Child<number | 'hangs'>(WORKER, args, [process.execPath, FROM_SOURCES])
     await worker.hear((said) => said === 'hangs')
     await worker.kill()
     await finish(

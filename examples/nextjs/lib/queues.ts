@@ -1,7 +1,7 @@
 import { Queue } from 'millrace'
 import { type Dashboard, dashboard } from 'millrace/http'
 import { redisBackend } from 'millrace/redis'
-import { authorize } from './authorize'
+import { authorize } from './authorize.ts'
 
 interface Queues {
   readonly mails: Queue<{ to: string }>

@@ -82,7 +82,7 @@ it('the function of a workflow and its closures have no context of the starter',
 })
 
 it('background work has no context even if a request has loaded the package', async () => {
-  const path = '../../../src/contract/runtime/background.js?again'
+  const path = '../../../src/contract/runtime/background.ts?again'
   const { inBackground } = await storage.run('request', () => import(path))
   expect(inBackground(() => storage.getStore())).toBeUndefined()
 })

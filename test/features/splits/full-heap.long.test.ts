@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
+import { FROM_SOURCES } from '../../support/entry-files.ts'
 
 const PROGRAM = fileURLToPath(new URL('children/vectors.ts', import.meta.url))
 
@@ -12,7 +13,7 @@ it.each([
 ])(
   'beside %s vectors in a heap of 256 MB, mapParts ends documents of %j vectors as %j',
   async (cached, documents, expected) => {
-    const args = ['--max-old-space-size=256', '--import', 'tsx', PROGRAM, cached, ...documents]
+    const args = ['--max-old-space-size=256', FROM_SOURCES, PROGRAM, cached, ...documents]
     const { stdout } = await promisify(execFile)(process.execPath, args)
     expect(stdout.trim().split('\n').sort()).toEqual(expected)
   },

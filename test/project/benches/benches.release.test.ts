@@ -6,12 +6,12 @@ import { ROOT, run } from '../../support/package/run.ts'
 
 /** `figures.ts` runs other benches, and has its own test. */
 const BENCHES = readdirSync(join(ROOT, 'bench')).filter((file) => file.endsWith('.ts') && file !== 'figures.ts')
-const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
+const env = { BENCH_SHARE: '0.001' }
 /** A row of a table, with a number in its second column. */
 const ROW = /^\|[^|]+\| -?\d/m
 
 it.concurrent.each(BENCHES)('%s reports figures for each of its scenarios', async (file) => {
-  const report = await run(ROOT, ['node', '--expose-gc', '--import', 'tsx', `bench/${file}`], { env })
+  const report = await run(ROOT, ['node', '--expose-gc', `bench/${file}`], { env })
   const [head, ...scenarios] = report.split(/^## /m)
 
   expect(head).toMatch(/^# .*\n\nhost /m)

@@ -7,11 +7,10 @@ import { PLACES } from '../../../bench/support/figures/places.ts'
 import { manifest, ROOT, run } from '../../support/package/run.ts'
 
 const PAGE = 'docs/manual/performance.md'
-const env = { BENCH_SHARE: '0.001', TSX_TSCONFIG_PATH: join(ROOT, 'tsconfig.bench.json') }
+const env = { BENCH_SHARE: '0.001' }
 const PLACE = /(?<=<!-- figures: \w+ -->).*?(?=<!-- end -->)/gs
 
-const figures = (...args: string[]) =>
-  run(ROOT, ['node', '--expose-gc', '--import', 'tsx', 'bench/figures.ts', ...args], { env })
+const figures = (...args: string[]) => run(ROOT, ['node', '--expose-gc', 'bench/figures.ts', ...args], { env })
 
 function copyPages() {
   const folder = mkdtempSync(join(tmpdir(), 'figures-'))

@@ -22,7 +22,7 @@ export const NODE = Number.parseInt(process.versions.node, 10)
 
 interface Case {
   readonly args: readonly string[]
-  /** As tsx compiles the source. Each named closure then costs a slow call. */
+  /** As a user's bundler may compile the source. Each named closure then costs a slow call. */
   readonly keepNames?: boolean
 }
 

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { manifest, ROOT } from '../../support/package/run.ts'
+import { ROOT } from '../../support/package/run.ts'
 
 /** Each takes some milliseconds, so that a signal comes long before the last one. */
 function folderOf(count: number): string {
@@ -25,7 +25,7 @@ interface Run {
 }
 
 function startDemo(folder: string): Run {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'demo/main.ts', folder], { cwd: ROOT })
+  const child = spawn(process.execPath, ['demo/main.ts', folder], { cwd: ROOT })
   let output = ''
   onTestFinished(() => {
     child.kill('SIGKILL')
@@ -50,10 +50,6 @@ function countsIn(output: string): readonly number[] {
 }
 
 describe.skipIf(process.platform === 'win32')('the demo', () => {
-  it.each(['demo', 'demo:operate'])('%s runs without the command tsx, which kills a busy program at Ctrl-C', (name) => {
-    expect(manifest.scripts[name]).toMatch(/ && node --import tsx demo\/\S+$/)
-  })
-
   it('handles every file, shows its steps and the poison message, and starts anew after that', async () => {
     const folder = folderOf(20)
     for (let run = 1; run <= 2; run += 1) {

@@ -10,7 +10,7 @@ const WAITING = { interval: 1_000 }
 const BAD_DAY = ['files', 'bad-rows']
 
 it('shows six troubles and a pipeline, and loses no message when they are mended', async () => {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'demo/operate/main.ts'], { cwd: ROOT })
+  const child = spawn(process.execPath, ['demo/operate/main.ts'], { cwd: ROOT })
   onTestFinished(() => void child.kill('SIGKILL'))
   let output = ''
   child.stdout.on('data', (text) => (output += text))

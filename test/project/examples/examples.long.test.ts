@@ -48,7 +48,7 @@ describe('examples', () => {
   )
 })
 
-it('the sources load the clients, and the code for an old file, under tsx', async () => {
+it('the sources load the clients, and the code for an old file, under plain Node', async () => {
   const file = join(workFolder, 'old.db')
   new Database(file).exec(readFileSync(fileOf('6f59bc4', 'sqlite'), 'utf8')).close()
   const program = `
@@ -59,6 +59,6 @@ it('the sources load the clients, and the code for an old file, under tsx', asyn
     const queue = new Queue('bare', { backend: sqliteBackend('${file}') })
     console.log(redisBackend('${redis.url}').name, etcdBackend({ hosts: '${etcd.url}' }).name, await queue.tryTake())
     await queue.close()`
-  const flags = ['--no-warnings', '--import=tsx', '--input-type=module']
+  const flags = ['--no-warnings', '--input-type=module']
   expect(await output([...flags, '--eval', program], ROOT)).toBe('redis etcd plain\n')
 })

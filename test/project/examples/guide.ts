@@ -32,7 +32,7 @@ export function writeLesson(page: string, folder: string): Command[] {
   }
   const [, ...commands] = blocksOf(text, 'console').join('').split(/^\$ /m)
   return commands.map((command) => {
-    const [, name, output = ''] = /^(?:npx tsx|node --import tsx|npx vitest run) (\S+)\n(.*)$/s.exec(command) ?? []
+    const [, name, output = ''] = /^(?:node|npx vitest run) (\S+)\n(.*)$/s.exec(command) ?? []
     if (name === undefined) throw new Error(`${page} has a command that the test cannot run: ${command}`)
     return { file: pathToFileURL(join(folder, name)), output }
   })

@@ -56,7 +56,7 @@ const PROGRAMS = {
   // The guide's programs run as one, because a backend in memory ends with its process.
   import: samplesOf('docs/guide/5-production.md')
     .join('')
-    .replaceAll(/^import .*store\.js'\n|^await backend\.close\(\)\n(?=\/\/)/gm, ''),
+    .replaceAll(/^import .*store\.ts'\n|^await backend\.close\(\)\n(?=\/\/)/gm, ''),
 }
 
 const { folder } = writePrograms([])

@@ -39,7 +39,7 @@ export function refusalOf(file: string, specifier: string, isType = false): stri
 
 /** Returns the path from `src` of a relative import. */
 export function targetOf(file: string, specifier: string): string {
-  return posix.relative('/src', posix.join('/src', file, '..', specifier)).replace(/\.js$/, '.ts')
+  return posix.relative('/src', posix.join('/src', file, '..', specifier))
 }
 
 export function isAbove(target: string, file: string): boolean {

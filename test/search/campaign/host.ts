@@ -2,6 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
+import { FROM_SOURCES } from '../../support/entry-files.ts'
 import type { Random } from '../../support/random.ts'
 import { pause } from '../../support/real-time.ts'
 import { startTcpProxy, type TcpProxy } from '../../support/servers/tcp-proxy.ts'
@@ -62,7 +63,7 @@ export class Host {
       notes: join(folder, `${name}.jsonl`),
     }
     const child = fork(program, [JSON.stringify(orders)], {
-      execArgv: ['--no-warnings', ...(program.endsWith('.ts') ? ['--import=tsx'] : [])],
+      execArgv: ['--no-warnings', ...(program.endsWith('.ts') ? [FROM_SOURCES] : [])],
       stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
     })
     this.#child = child

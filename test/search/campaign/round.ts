@@ -1,7 +1,7 @@
 /**
  * A campaign runs the workload of `../workload` in real processes on a real store, under faults that a seed draws:
  *
- *   main.ts              `npm run campaign`: plays rounds until its time is over
+ *   command.ts           `npm run campaign`: plays rounds until its time is over
  *   round.ts             one round: a new store, a new plan, each fault, and the check of the history
  *   deployments.ts       the stores, and the faults of their servers
  *   pooler.ts            one more store: PostgreSQL behind a pooler

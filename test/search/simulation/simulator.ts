@@ -1,7 +1,7 @@
 /**
  * The simulator plays several processes on one store in virtual time. A seed decides all that happens, so it replays exactly.
  *
- *   main.ts            `npm run simulate`
+ *   command.ts         `npm run simulate`
  *   simulator.ts       bundles `search.ts`, and runs it in a process of its own
  *   search.ts          plays many seeds, or replays and shrinks one
  *   record.ts          shows that a change has moved no call

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { FROM_SOURCES } from '../../support/entry-files.ts'
 import { register } from './tests.ts'
 
 const FOR_VITEST = fileURLToPath(new URL('./vitest.ts', import.meta.url))
@@ -18,7 +19,7 @@ function node(...args: string[]) {
 describe('a marble test without await', () => {
   it.each([
     ['Vitest', ['--input-type=module', '--eval', VITEST]],
-    ['node:test', ['--import=tsx', '--test', '--test-reporter=tap', FOR_NODE]],
+    ['node:test', [FROM_SOURCES, '--test', '--test-reporter=tap', FOR_NODE]],
   ])('fails its own test and no other under %s', (_runner, args) => {
     const expected: string[] = []
     register((title) => expected.push(`${title.startsWith('passes') ? 'ok' : 'not ok'} ${title}`))
@@ -33,7 +34,7 @@ describe('a marble test without await', () => {
   })
 
   it('ends a program that has no test runner with its error', () => {
-    const { stderr, status } = node('--import=tsx', NO_RUNNER)
+    const { stderr, status } = node(FROM_SOURCES, NO_RUNNER)
     expect(stderr).toContain('marbles differ')
     expect(status).toBe(1)
   })

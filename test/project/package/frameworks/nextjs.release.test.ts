@@ -43,7 +43,7 @@ it('builds without REDIS_URL, enqueues from a form, shows the page, and drains a
   await tab.sees('The mail to ada@example.com is in the queue.')
   await app.expectPageToWork(tab)
   expect(await stop(server)).toBe(TERMINATED)
-  await app.expectStopToDrain(await app.start(process.execPath, '--import', 'tsx', 'worker.ts'), 'ada@example.com', 0)
+  await app.expectStopToDrain(await app.start(process.execPath, 'worker.ts'), 'ada@example.com', 0)
 })
 
 it('shows the page in next dev, and opens no connection at a hot reload', async () => {

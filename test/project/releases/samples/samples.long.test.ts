@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
+import tsconfig from '../../../../tsconfig.json' with { type: 'json' }
 import { ProcessGroup } from '../../../support/process-group.real-time.ts'
 import { checkOutRelease, ROOT } from '../../../support/releases/live/build-release.ts'
 import { NEWEST } from '../../../support/releases/versions.ts'
@@ -49,8 +50,11 @@ const cwd = mkdtempSync(join(tmpdir(), 'millrace-samples-'))
 afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 checkOutRelease(NEWEST, cwd)
 // A file that `src` has lost stays, because a helper of the tests may import it.
-for (const path of ['src', 'conformance', 'package.json', 'tsconfig.json'])
+for (const path of ['src', 'conformance', 'package.json', 'test/support/compiled-sources.ts'])
   cpSync(join(ROOT, path), join(cwd, path), { recursive: true })
+// A user's program may have syntax that Node cannot strip.
+const compilerOptions = { ...tsconfig.compilerOptions, erasableSyntaxOnly: false }
+writeFileSync(join(cwd, 'tsconfig.json'), JSON.stringify({ ...tsconfig, compilerOptions }))
 mkdirSync(join(cwd, '.cache'))
 for (const path of ['.cache/servers', 'test/support/clients/node_modules'])
   symlinkSync(join(ROOT, path), join(cwd, path))

@@ -1,9 +1,10 @@
 /**
  * Reads the routes, their methods and their arguments from a running server. Its refusals name what it would accept.
  */
-import { Queue } from 'millrace'
-import { serve } from 'millrace/http'
-import { memoryBackend } from 'millrace/memory'
+
+import { serve } from '../../../../src/http/index.ts'
+import { Queue } from '../../../../src/index.ts'
+import { memoryBackend } from '../../../../src/sources/memory/index.ts'
 import type { Surface } from '../../../support/releases/surface/entries.ts'
 
 export async function readRoutes(): Promise<Surface> {

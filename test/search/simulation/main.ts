@@ -1,0 +1,4 @@
+/** `npm run simulate` runs `command.ts` on the sources. */
+import '../../../scripts/from-sources.ts'
+
+await import('./command.ts')

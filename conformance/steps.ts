@@ -20,10 +20,7 @@ export interface Gate<T = void> {
 }
 
 export function gate<T = void>(): Gate<T> {
-  let open: (value: T) => void = () => {}
-  const opened = new Promise<T>((resolve) => {
-    open = resolve
-  })
+  const { promise: opened, resolve: open } = Promise.withResolvers<T>()
   return { opened, open }
 }
 

@@ -57,10 +57,8 @@ export function assertConserved(stats: QueueStats, what = 'conservation'): void 
 }
 
 /** Collects the values of an iterable. */
-export async function all<T>(iterable: AsyncIterable<T>): Promise<T[]> {
-  const items: T[] = []
-  for await (const item of iterable) items.push(item)
-  return items
+export function all<T>(iterable: AsyncIterable<T>): Promise<T[]> {
+  return Array.fromAsync(iterable)
 }
 
 /** Returns the ids of the messages in a state, as `peek` lists them. */

@@ -1,7 +1,6 @@
 /** Four processes crawl two hosts. Together they keep to three requests a second for each host. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
 import { mergeMap, pipe, Queue, RetryAfter, runWorker } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 
@@ -27,7 +26,7 @@ else {
   await pages.enqueueAll(all)
   const beganAt = Date.now()
   const visited: unknown[] = []
-  const crawlers = Array.from({ length: 4 }, () => fork(fileURLToPath(import.meta.url)))
+  const crawlers = Array.from({ length: 4 }, () => fork(import.meta.filename))
   for (const crawler of crawlers) crawler.on('message', (page) => visited.push(page))
   await Promise.all(crawlers.map((crawler) => once(crawler, 'exit')))
   console.log(visited.length, 'pages, in two seconds or more:', Date.now() - beganAt >= 2_000)

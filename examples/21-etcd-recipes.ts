@@ -1,7 +1,6 @@
 /** The three queues of etcd-recipes, on etcd: a FIFO queue, a priority queue, and a work queue that survives a killed consumer. */
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
 import { Queue } from 'millrace'
 import { etcdBackend } from 'millrace/etcd'
 
@@ -29,7 +28,7 @@ async function workQueue(): Promise<void> {
   await using jobs = new Queue<string>('jobs', { backend })
   await jobs.enqueue('report')
 
-  const consumer = fork(fileURLToPath(import.meta.url), ['consumer'])
+  const consumer = fork(import.meta.filename, ['consumer'])
   const [claimed] = await once(consumer, 'message')
   consumer.kill('SIGKILL')
   console.log('killed a consumer during', claimed)

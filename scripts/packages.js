@@ -13,9 +13,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-export const ROOT = fileURLToPath(new URL('..', import.meta.url))
+export const ROOT = join(import.meta.dirname, '..')
 /** No package needs its install script, and the tests need no build. */
 const INSTALL = ['ci', '--ignore-scripts']
 

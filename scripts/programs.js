@@ -3,10 +3,9 @@ import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
 /** The set-up unpacks each missing server into a folder here, which has the name of its binary. */
-export const UNPACKED = fileURLToPath(new URL('../.cache/servers', import.meta.url))
+export const UNPACKED = join(import.meta.dirname, '../.cache/servers')
 
 /**
  * `variable` is an environment variable that may name another binary for the tests. `folders` are the places outside the

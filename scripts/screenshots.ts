@@ -13,7 +13,6 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import axe from 'axe-core'
 import type { Backend } from 'millrace'
 import { dashboard } from 'millrace/http'
@@ -25,10 +24,10 @@ import { playBadDays } from '../demo/operate/bad-days.ts'
 import { Shop } from '../demo/operate/shop.ts'
 import { startRedis } from '../test/support/servers/redis-server.ts'
 
-const FOLDER = fileURLToPath(new URL('../screenshots/', import.meta.url))
-const README_PICTURE = fileURLToPath(new URL('../docs/images/dashboard.png', import.meta.url))
-const RUN_PICTURE = fileURLToPath(new URL('../docs/images/run.png', import.meta.url))
-const PIPELINE_PICTURE = fileURLToPath(new URL('../docs/images/bad-day.png', import.meta.url))
+const FOLDER = join(import.meta.dirname, '../screenshots')
+const README_PICTURE = join(import.meta.dirname, '../docs/images/dashboard.png')
+const RUN_PICTURE = join(import.meta.dirname, '../docs/images/run.png')
+const PIPELINE_PICTURE = join(import.meta.dirname, '../docs/images/bad-day.png')
 const KEY = crypto.randomUUID()
 const WIDTHS = { wide: 1280, narrow: 390 }
 /** The charts and the findings need some history. */

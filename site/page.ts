@@ -1,7 +1,7 @@
 /** A page of the site, and the pieces of Markdown that the generators share. */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 
-export const ROOT = fileURLToPath(new URL('..', import.meta.url))
+export const ROOT = join(import.meta.dirname, '..')
 
 export interface Page {
   /** The path on the site. A page that was written by hand keeps its path in the repository. */

@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { cpus, release, type } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { Bench } from './scenario.ts'
 
 export function headerOf({ title, payload, durability, packages, notes = [] }: Bench, now = new Date()): string {
@@ -24,7 +23,7 @@ export function describeHost(): string {
 
 /** Read from the file, because not every package exports its manifest. Our own is found by its name. */
 export function versionOf(name: string): string {
-  const own = dirname(fileURLToPath(import.meta.url))
+  const own = import.meta.dirname
   for (let folder = own; dirname(folder) !== folder; folder = dirname(folder)) {
     const found = manifestIn(folder)
     if (found?.name === name) return found.version

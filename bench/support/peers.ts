@@ -6,9 +6,9 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 
-export const PEERS_FOLDER = fileURLToPath(new URL('peers', import.meta.url))
+export const PEERS_FOLDER = join(import.meta.dirname, 'peers')
 
 type Packages = Readonly<Record<string, { readonly version?: string; readonly optional?: boolean }>>
 
@@ -26,7 +26,7 @@ export function installPeers(): void {
 
 /** Installs the servers that a bench starts, as the tests do. */
 export function installServers(): void {
-  const script = fileURLToPath(new URL('../../scripts/setup-servers.mjs', import.meta.url))
+  const script = join(import.meta.dirname, '../../scripts/setup-servers.mjs')
   if (spawnSync(process.execPath, [script], { stdio: 'inherit' }).status !== 0) throw new Error('a server is missing')
 }
 

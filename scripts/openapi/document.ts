@@ -1,7 +1,7 @@
 /**
  * Makes the OpenAPI document. Paths and methods come from the tables of the server, and schemas from the types.
  */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { createGenerator } from 'ts-json-schema-generator'
 import { ACTION_ROUTES, ACTIONS } from '../../src/http/actions.ts'
 import type { Route } from '../../src/http/dashboard/route.ts'
@@ -106,8 +106,8 @@ export function makeDocument(): object {
 }
 
 function readSchemas(): Schemas {
-  const path = fileURLToPath(new URL('operations.ts', import.meta.url))
-  const tsconfig = fileURLToPath(new URL('../../tsconfig.json', import.meta.url))
+  const path = join(import.meta.dirname, 'operations.ts')
+  const tsconfig = join(import.meta.dirname, '../../tsconfig.json')
   const generator = createGenerator({
     path,
     tsconfig,

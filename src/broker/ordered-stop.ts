@@ -33,8 +33,7 @@ export class OrderedStop {
   /** Settles with the broker's answer. */
   release(arrival: Arrival): Promise<unknown> {
     // A consumer that has started meanwhile may have taken the message from the shelf, and may release it again.
-    const answer = this.#answers.get(arrival) ?? Promise.withResolvers<unknown>()
-    this.#answers.set(arrival, answer)
+    const answer = this.#answers.getOrInsertComputed(arrival, () => Promise.withResolvers<unknown>())
     this.shelf.add(arrival, 0)
     this.#startTimer()
     return answer.promise

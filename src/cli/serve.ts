@@ -2,7 +2,7 @@
  * `millrace serve`: the dashboard on a server of its own, behind one key.
  */
 
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
+import { hash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import { OutageProbe } from '../http/dashboard/monitor/outage-probe.ts'
@@ -74,7 +74,7 @@ class KeyError extends MillraceError {
 
 /** Compares digests, so that the time shows neither the length of the key nor how much of it is right. */
 function requireKey(key: string): (access: DashboardAccess) => void {
-  const digestOf = (text: string) => createHash('sha256').update(text).digest()
+  const digestOf = (text: string) => hash('sha256', text, 'buffer')
   const expected = digestOf(key)
   return ({ action, request }) => {
     const [, given = ''] = /^Bearer +(.*)$/i.exec(request.headers.get('authorization') ?? '') ?? []

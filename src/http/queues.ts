@@ -89,8 +89,7 @@ export class GroupFinder {
    * collect messages for ever.
    */
   async find(topic: Topic, name: string, consumes: boolean): Promise<Queue> {
-    const groups = this.#groups.get(topic) ?? new Map<string, Queue>()
-    this.#groups.set(topic, groups)
+    const groups = this.#groups.getOrInsertComputed(topic, () => new Map<string, Queue>())
     // Reads the store each time, because another process may have removed the group.
     if (!(consumes && (await isEphemeral(topic))) && !(await hasGroup(topic, name))) {
       const cure = consumes ? '. Create it with topic.group(), or make the topic ephemeral' : ''

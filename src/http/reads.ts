@@ -85,8 +85,7 @@ export async function outcome(
   { open, httpCall }: Context,
   { id, timeoutMs = 0 }: { id: string; timeoutMs?: number },
 ): Promise<object> {
-  const watch = watches.get(open) ?? new OutcomeWatch(open, showResult)
-  watches.set(open, watch)
+  const watch = watches.getOrInsertComputed(open, () => new OutcomeWatch(open, showResult))
   const found = await outcomeOf(watch, id, { timeoutMs, signal: httpCall.signal })
   return httpCall.shared.hidePayloads ? withoutContent(found) : found
 }

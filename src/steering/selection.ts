@@ -4,7 +4,7 @@
  * A time cannot tell them from later ones, because the clocks of etcd's clients differ. Nor can an id, because a requeued
  * letter may die again. So this keeps a digest of each death: the last megabyte in memory, and the rest in a file.
  */
-import { createHash, randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { openSync, readSync, unlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -64,10 +64,7 @@ export class Selection {
 }
 
 function digestOf({ id, enqueuedAt, deadAt, deliveryCount }: Death): Buffer {
-  return createHash('sha256')
-    .update(`${enqueuedAt} ${deadAt} ${deliveryCount} ${id}`)
-    .digest()
-    .subarray(0, DIGEST_BYTES)
+  return hash('sha256', `${enqueuedAt} ${deadAt} ${deliveryCount} ${id}`, 'buffer').subarray(0, DIGEST_BYTES)
 }
 
 function namelessFile(): number {

@@ -53,5 +53,5 @@ function unwrittenIn(expected: object): string[] {
 
 /** The errors of RxJS are not native, and in Jest those of Node have another `Error`. */
 function isError(value: unknown): value is Error {
-  return value instanceof Error || types.isNativeError(value)
+  return value instanceof Error || Error.isError(value)
 }

@@ -64,8 +64,7 @@ export class ClaimRecord {
 
   /** Returns the claims of a message, in order. The array grows during the test. */
   claimsOf(id: string): ClaimWindow[] {
-    const windows = this.#windows.get(id) ?? []
-    this.#windows.set(id, windows)
+    const windows = this.#windows.getOrInsert(id, [])
     return windows
   }
 

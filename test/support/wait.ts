@@ -10,12 +10,7 @@ export function until(what: string, condition: () => boolean | Promise<boolean>)
 
 /** A promise that a test settles. */
 export function gate<T = void>(): { readonly promise: Promise<T>; open(value: T): void; fail(error: unknown): void } {
-  let open!: (value: T) => void
-  let fail!: (error: unknown) => void
-  const promise = new Promise<T>((resolve, reject) => {
-    open = resolve
-    fail = reject
-  })
+  const { promise, resolve: open, reject: fail } = Promise.withResolvers<T>()
   return { promise, open, fail }
 }
 

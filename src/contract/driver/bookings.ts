@@ -1,7 +1,7 @@
 /**
  * The request and the reply of `QueueDriver.book`, which serves a shared `rateLimit`. `sources/lifecycle/bookings.ts` has the rule.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 
 /** Permission to start calls of this cost until the time `until`. They count towards the limit until one window after that time. */
 export interface Permit {
@@ -58,5 +58,5 @@ export interface BookReply {
 
 /** The key for `book`. It is a digest, because a result of `by` may be long or secret. */
 export function bookKeyOf(key: string | undefined): string {
-  return key === undefined ? '' : createHash('sha256').update(key).digest('base64url').slice(0, 22)
+  return key === undefined ? '' : hash('sha256', key, 'base64url').slice(0, 22)
 }

@@ -1,7 +1,6 @@
 /**
  * What all errors of Millrace share: a base class, a name that outlasts a minifier, a form for JSON, and an `instanceof` across copies.
  */
-import { isNativeError } from 'node:util/types'
 import { escaped, printable, withoutSecrets } from '../text/safe-text.ts'
 
 type ClassesByName = Readonly<Record<string, object>>
@@ -57,7 +56,7 @@ function asJson(value: unknown): unknown {
   if (copying.has(value)) return describeValue(value)
   copying.add(value)
   try {
-    if (isNativeError(value) && (!('toJSON' in value) || value.toJSON === MillraceError.prototype.toJSON))
+    if (Error.isError(value) && (!('toJSON' in value) || value.toJSON === MillraceError.prototype.toJSON))
       return errorAsJson(value)
     return JSON.parse(JSON.stringify({ value })).value
   } catch {

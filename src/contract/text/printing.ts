@@ -2,7 +2,6 @@
  * Decides what a log shows of our objects. The fields of a delivery lead to the whole engine: `JSON.stringify` would throw at a cycle,
  * and a logger would print the token of the claim.
  */
-import { isNativeError } from 'node:util/types'
 import { errorAsJson } from '../errors/error-base.ts'
 
 const INSPECT = Symbol.for('nodejs.util.inspect.custom')
@@ -45,13 +44,13 @@ export function neverPrint({ prototype }: { readonly prototype: object }): void 
 export function printingError<E>(event: E): E {
   const { error } = event as { readonly error?: unknown }
   // An earlier observer may have frozen the event, and `Object.defineProperty` would then throw.
-  if (isNativeError(error)) Reflect.defineProperty(event as object, 'toJSON', asMethod(eventAsJson))
+  if (Error.isError(error)) Reflect.defineProperty(event as object, 'toJSON', asMethod(eventAsJson))
   return event
 }
 
 function eventAsJson(this: { readonly error: unknown }): object {
   const { error } = this
-  return { ...this, error: isNativeError(error) && !('toJSON' in error) ? errorAsJson(error) : error }
+  return { ...this, error: Error.isError(error) && !('toJSON' in error) ? errorAsJson(error) : error }
 }
 
 function asMethod(value: unknown): PropertyDescriptor {

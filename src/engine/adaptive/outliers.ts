@@ -31,8 +31,7 @@ export class Outliers<Group> {
 
   addCall(group: Group, ms: number, hasFailed: boolean): void {
     if (this.#all.ended >= MEMORY) this.#fade()
-    const own = this.#groups.get(group) ?? new History()
-    this.#groups.set(group, own)
+    const own = this.#groups.getOrInsertComputed(group, () => new History())
     own.addCall(ms, hasFailed)
     this.#all.addCall(ms, hasFailed)
     if (!hasFailed) this.#lastToSucceed = own

@@ -25,8 +25,7 @@ export class SharedByKey<T extends { close(): unknown }> {
 
   /** Call `leave` once. For the last user it returns the result of `close`. */
   join(key: string): { readonly value: T; leave(): unknown } {
-    const shared = this.#shared.get(key) ?? { value: this.open(key), users: 0 }
-    this.#shared.set(key, shared)
+    const shared = this.#shared.getOrInsertComputed(key, () => ({ value: this.open(key), users: 0 }))
     shared.users += 1
     const leave = (): unknown => {
       shared.users -= 1

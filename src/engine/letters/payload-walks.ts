@@ -29,7 +29,7 @@ export function isAlike(first: unknown, second: unknown): boolean {
       return false
     }
     if (!haveSameClassAndJson(one, other)) return false
-    twins.set(one, (twins.get(one) ?? new Set()).add(other))
+    twins.getOrInsertComputed(one, () => new Set()).add(other)
     const names = [...namesIn(one), ...namesIn(other).filter((name) => !Object.hasOwn(one, name))]
     for (const name of names) open.push([one[name], other[name]])
   }

@@ -22,8 +22,7 @@ export function judge(figures: Figures): FlowReport {
   const byName = new Map<string, StepReport[]>()
   const readings = steps.map((step, index) => {
     const name = `${step.kind} ${step.name}`
-    const namesakes = byName.get(name) ?? []
-    byName.set(name, namesakes)
+    const namesakes = byName.getOrInsert(name, [])
     namesakes.push(step)
     return { ...(details[index] as StepDetails), step, index, namesakes }
   })

@@ -2,7 +2,7 @@
  * Converts a bad item to a JSON value, for a queue whose codec has refused the item. A file must not fail because one of its bad rows
  * holds a `Date`.
  */
-import { isAnyArrayBuffer, isDate, isMap, isNativeError, isSet } from 'node:util/types'
+import { isAnyArrayBuffer, isDate, isMap, isSet } from 'node:util/types'
 import { asBuffer } from '../../contract/codecs/codec.ts'
 import { privateFieldsOf } from './private-fields.ts'
 
@@ -62,7 +62,7 @@ function contentOf(value: object): unknown {
   if (isMap(value) || isSet(value) || (ArrayBuffer.isView(value) && Symbol.iterator in value))
     return [...(value as Iterable<unknown>)]
   if (isDate(value)) return value.toJSON() ?? 'Invalid Date'
-  if (isNativeError(value) || value instanceof RegExp) return String(value)
+  if (Error.isError(value) || value instanceof RegExp) return String(value)
   if ('toJSON' in value && typeof value.toJSON === 'function') return value.toJSON()
   return { ...value, ...privateFieldsOf(value) }
 }

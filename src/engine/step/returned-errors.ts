@@ -2,13 +2,13 @@
  * An error that a handler or `mapBatch` returns fails its message, as a thrown one does. That of `mapPayload` is a payload, because programs
  * pass a caught error on to a fallback.
  */
-import { isNativeError, isProxy } from 'node:util/types'
+import { isProxy } from 'node:util/types'
 import type { Deliveries } from '../delivery/delivery.ts'
 
 /** A `DOMException` is not a native error, and a proxy may throw at `instanceof`. */
 export function isError(value: unknown): value is Error {
   if (typeof value !== 'object' || value === null) return false
-  return isNativeError(value) || (!isProxy(value) && value instanceof Error)
+  return Error.isError(value) || (!isProxy(value) && value instanceof Error)
 }
 
 /** Whether a handler's result fails one of these deliveries. A fallback may return the error that it has got as its payload. */

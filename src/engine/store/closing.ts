@@ -23,8 +23,7 @@ const shared = globalThis as { [SIBLINGS]?: WeakMap<Backend, Siblings> }
 
 function siblingsOn(backend: Backend): Siblings {
   shared[SIBLINGS] ??= new WeakMap()
-  const siblings = shared[SIBLINGS].get(backend) ?? { queues: new WeakList() }
-  shared[SIBLINGS].set(backend, siblings)
+  const siblings = shared[SIBLINGS].getOrInsertComputed(backend, () => ({ queues: new WeakList() }))
   return siblings
 }
 

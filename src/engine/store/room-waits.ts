@@ -68,7 +68,7 @@ export class RoomWaits {
     const call = (): void => {
       if (isFirst()) turn.resolve()
     }
-    for (const key of keys) this.#calls.set(key, (this.#calls.get(key) ?? new Set()).add(call))
+    for (const key of keys) this.#calls.getOrInsertComputed(key, () => new Set()).add(call)
     try {
       if (!isFirst()) await turn.promise.finally(onAbort(signal, () => turn.reject(cancelled(signal))))
       return await task()

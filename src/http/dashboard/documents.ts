@@ -3,7 +3,7 @@
  *
  * Hono's middleware for this works on a `Response`, so its bytes would pass outside of `maxBufferedBytes`.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { HttpCall } from '../http-call.ts'
@@ -16,7 +16,7 @@ export async function beginDocument(httpCall: HttpCall, type: string, bytes: Buf
   const { transport } = httpCall
   const { 'if-none-match': known, 'accept-encoding': codings = '' } = transport.headers
   if (transport.method === 'POST') return httpCall.begin(200, bytes, { 'content-type': type })
-  const tag = `"${createHash('sha256').update(bytes).digest('base64url')}"`
+  const tag = `"${hash('sha256', bytes, 'base64url')}"`
   const headers = { etag: `W/${tag}`, vary: 'accept-encoding, origin' }
   if (known?.includes(tag)) {
     transport.begin(304, headers)

@@ -87,8 +87,7 @@ export class SqliteHints {
   }
 
   #boardOf(queue: string): Board {
-    const board = this.#boards.get(queue) ?? new HintBoard()
-    this.#boards.set(queue, board)
+    const board = this.#boards.getOrInsertComputed(queue, () => new HintBoard())
     return board
   }
 

@@ -88,8 +88,7 @@ function inSavepoint<T>(database: SqliteDatabase, work: () => T): T {
 function perform<T>(database: SqliteDatabase, queue: string, operation: Operation<T>): T {
   // Check the tables each time, because the caller may have rolled back the transaction that created them.
   prepareTables(database)
-  const statements = prepared.get(database) ?? new Statements(database)
-  prepared.set(database, statements)
+  const statements = prepared.getOrInsertComputed(database, () => new Statements(database))
   const transaction = new Transaction(statements)
   const value = runWithUpkeep(transaction.queue(queue), operation)
   transaction.save()

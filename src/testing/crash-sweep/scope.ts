@@ -4,7 +4,7 @@
  * The globals are replaced only while a case plays. Even then, code outside a scope gets the real values.
  */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { useVirtualDate } from '../virtual-date.ts'
 import type { Attempt } from './attempt.ts'
 
@@ -43,7 +43,7 @@ export function enableScopes(): () => void {
 
 export function seededRandom(seed: string): () => number {
   let draws = 0
-  return () => createHash('sha256').update(`${seed} ${draws++}`).digest().readUIntBE(0, 6) / 2 ** 48
+  return () => hash('sha256', `${seed} ${draws++}`, 'buffer').readUIntBE(0, 6) / 2 ** 48
 }
 
 /** 400 days, 13 hours, 31 minutes and a little, so that each field of a date changes. */

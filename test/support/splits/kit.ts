@@ -29,8 +29,6 @@ export async function fileOf({ testQueue }: MarbleHelpers, rows: number, options
   return { files, badRows, warnings, state, work, deploy, setAside }
 }
 
-export async function listed(listing) {
-  const all: unknown[] = []
-  for await (const each of listing) all.push(each)
-  return all
+export function listed(listing) {
+  return Array.fromAsync(listing)
 }

@@ -37,10 +37,8 @@ export async function until<T>(find: () => T | Promise<T>): Promise<NonNullable<
   throw new Error(`never: ${find}`)
 }
 
-export async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
-  const found: T[] = []
-  for await (const item of items) found.push(item)
-  return found
+export function all<T>(items: AsyncIterable<T>): Promise<T[]> {
+  return Array.fromAsync(items)
 }
 
 export type Case = (world: World) => Promise<void>

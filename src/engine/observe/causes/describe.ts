@@ -4,7 +4,7 @@
  * This file reads only known fields of an error. Other fields may hold a whole request, with its credentials.
  */
 
-import { inspect, types } from 'node:util'
+import { inspect } from 'node:util'
 import { MillraceError } from '../../../contract/errors/errors.ts'
 import type { Failure } from '../../../contract/monitoring/events.ts'
 import { beginsQuote } from '../../../contract/text/hidden-quotes.ts'
@@ -110,7 +110,7 @@ function isQuoted(inner: unknown, text: string, outer: unknown): boolean {
 
 function describeData(data: object, seen: Set<unknown>): string {
   const readable = (_: string, value: unknown): unknown => {
-    if (value instanceof Error || types.isNativeError(value))
+    if (value instanceof Error || Error.isError(value))
       return mayEnter(value, seen) ? describe(value, seen) : value.name
     return typeof value === 'bigint' ? String(value) : value
   }

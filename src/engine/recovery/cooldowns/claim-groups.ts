@@ -75,8 +75,7 @@ export class ClaimGroups {
   onArrived(held: StoreClaim): void {
     if (!this.#groups) return
     for (const key of cooldownKeysOf(held)) {
-      const group = this.#groups.get(key) ?? new Group()
-      this.#groups.set(key, group)
+      const group = this.#groups.getOrInsertComputed(key, () => new Group())
       if (!group.claims.has(held)) group.claims.set(held, ++this.#count)
       if (group.unconfirmed.size > 0) group.lastNumber = this.#count
     }

@@ -10,7 +10,6 @@ export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliverie
   const limits = new Map<RateCharge, AnyDelivery[]>()
   for (const member of members)
     for (const limit of member.passage.charges ?? [])
-      if (limit.payer === undefined || limit.payer === member.held.step)
-        (limits.get(limit) ?? limits.set(limit, []).get(limit))?.push(member)
+      if (limit.payer === undefined || limit.payer === member.held.step) limits.getOrInsert(limit, []).push(member)
   return limits
 }

@@ -93,7 +93,7 @@ export class Outages {
     const groups = new Map<string | undefined, AnyDelivery[]>()
     for (const member of members) {
       const name = this.#nameOf(member.root)
-      if (!groups.get(name)?.push(member)) groups.set(name, [member])
+      groups.getOrInsert(name, []).push(member)
     }
     return [...groups.values()]
   }
@@ -193,7 +193,7 @@ export class Outages {
     const { workload } = root
     const isInBranch = step.site?.isInBranch === true
     const outages = new StepOutages(step, !this.options.by && !isInBranch, root.options.until === 'empty')
-    this.#consumers.set(workload, (this.#consumers.get(workload) ?? new Map()).set(step, outages))
+    this.#consumers.getOrInsertComputed(workload, () => new Map()).set(step, outages)
     // The other branches may be healthy.
     if (!isInBranch) workload.claimant?.add(outages.throttle)
     return outages

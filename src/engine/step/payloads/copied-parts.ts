@@ -16,8 +16,7 @@ const copiesOfParts = new WeakMap<HeldClaim, Copies>()
 /** Tells a claim, and each claim of which it is a part, that these copies have taken the place of their originals. */
 export function noteCopies(whole: HeldClaim | undefined, copies: ReadonlyMap<unknown, object>): void {
   if (!whole || copies.size === 0) return
-  const known: Copies = copiesOfParts.get(whole) ?? new WeakMap()
-  copiesOfParts.set(whole, known)
+  const known: Copies = copiesOfParts.getOrInsertComputed(whole, () => new WeakMap())
   for (const [original, object] of copies) known.set(original as object, { object, fields: fieldsOf(object) as Fields })
   noteCopies(whole.parent, copies)
 }

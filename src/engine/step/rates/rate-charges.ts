@@ -84,7 +84,7 @@ export class RateCharges {
     const members = new Map<RateCharge, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
       for (const charge of delivery.passage.charges ?? [])
-        if (this.#charges.has(charge)) (members.get(charge) ?? members.set(charge, []).get(charge))?.push(delivery)
+        if (this.#charges.has(charge)) members.getOrInsert(charge, []).push(delivery)
     return members
   }
 

@@ -3,16 +3,13 @@
  *
  * It has a checksum, because a driver may take a damaged cursor, or that of another listing, for a position in this one.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { Refusal } from '../../errors.ts'
 
 /** `listing` names the queue and the kind of listing. */
 export function encodeCursor(listing: unknown, position: unknown): string {
   const text = Buffer.from(JSON.stringify(position)).toString('base64url')
-  return `${text}.${createHash('sha256')
-    .update(JSON.stringify([listing, text]))
-    .digest('base64url')
-    .slice(0, 8)}`
+  return `${text}.${hash('sha256', JSON.stringify([listing, text]), 'base64url').slice(0, 8)}`
 }
 
 export function decodeCursor<Position>(listing: unknown, cursor: string): Position {

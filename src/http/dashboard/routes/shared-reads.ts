@@ -130,7 +130,6 @@ export async function noteCounts(
 const ofMonitor = new WeakMap<object, SharedReads>()
 
 export function readsOf({ monitor }: RouteContext): SharedReads {
-  const reads = ofMonitor.get(monitor) ?? new SharedReads()
-  ofMonitor.set(monitor, reads)
+  const reads = ofMonitor.getOrInsertComputed(monitor, () => new SharedReads())
   return reads
 }

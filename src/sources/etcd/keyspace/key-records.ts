@@ -110,8 +110,7 @@ export class KeyRecords {
 
   /** The rows of a key's first ready messages. Needs no record, so that one round trip can read the record and the rows. */
   firstRows(spread: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
-    const where = this.#whereabouts.get(spread.key) ?? this.#locate(spread, first, count)
-    this.#whereabouts.set(spread.key, where)
+    const where = this.#whereabouts.getOrInsertComputed(spread.key, () => this.#locate(spread, first, count))
     const start = this.#rowOf(spread.key)
     return this.plan.range(start, endOf(start), count, where)
   }
@@ -140,8 +139,7 @@ export class KeyRecords {
   }
 
   digestOf(key: string): string {
-    const digest = this.#digests.get(key) ?? bookKeyOf(key)
-    this.#digests.set(key, digest)
+    const digest = this.#digests.getOrInsertComputed(key, () => bookKeyOf(key))
     return digest
   }
 

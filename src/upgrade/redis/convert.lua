@@ -106,7 +106,7 @@ local latest, renamed = tonumber(call('HGET', head, 'latest') or 0), 0
 local function free_id(message)
   local id, present = message.id, QueueStore.read(queue, message.id)
   if not present then return id end
-  local isSame = present.payload == message.payload and present.meta == message.meta
+  local isSame = Message.payload_of(present) == message.payload and present.meta == message.meta
   if isSame and message.kind == LIVE and present.kind == LIVE then return nil end
   renamed = renamed + 1
   repeat id = id .. '~old' until call('HEXISTS', queue[MESSAGES_KEY], id) + call('HEXISTS', records, id) == 0

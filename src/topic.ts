@@ -13,7 +13,7 @@ import type {
   SourceOptions,
 } from './contract/api/queue.ts'
 import type { QueueSource } from './contract/api/source.ts'
-import { BackendUnavailableError, ClosedError, describeValue } from './contract/errors/errors.ts'
+import { BackendUnavailableError, ClosedError, describeValue, PipelineError } from './contract/errors/errors.ts'
 import { NOTHING_RELEASED, type Released } from './contract/monitoring/events.ts'
 import { topicQueue } from './contract/reserved/names.ts'
 import { checkOptions } from './contract/validation/check-options.ts'
@@ -21,6 +21,7 @@ import * as rules from './contract/validation/known-options.ts'
 import { refuseOptions } from './contract/validation/refuse-options.ts'
 import { addUp } from './engine/observe/reporter.ts'
 import { stopTogether } from './engine/store/closing.ts'
+import { asDisposal } from './engine/store/disposal.ts'
 import { OpenQueue, openQueueOf } from './engine/store/open-queue.ts'
 import { WeakList } from './engine/store/weak-list.ts'
 import { enqueue } from './queue/enqueue.ts'
@@ -156,7 +157,14 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.close()
+    await asDisposal(this.#queue, () => this.close())
+  }
+
+  /** @internal Names the cure for a guess that no compiler has checked. */
+  subscribe(): never {
+    throw new PipelineError(
+      'there is no subscribe. Call await topic.group(name), which returns the queue of that group',
+    )
   }
 
   /** Closes the groups first, because their handlers may still publish. */

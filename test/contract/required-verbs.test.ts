@@ -141,6 +141,6 @@ it('a diagnosis finds what it finds with all verbs', async () => {
 it('the tables have each method of a queue', () => {
   const tried = ['diagnose', ...Object.keys(ANSWERS), ...Object.keys(REFUSALS)]
   const methods = Object.getOwnPropertyNames(Queue.prototype).filter((name) => !tried.includes(name))
-  // `runWorker` and `request` call the driver as `work` and `outcome` do, and `enqueueMany` only throws.
-  expect(methods.toSorted()).toEqual(['constructor', 'enqueueMany', 'request', 'runWorker'])
+  // `runWorker` and `request` call the driver as `work` and `outcome` do, and the others only name a cure.
+  expect(methods.toSorted()).toEqual(['constructor', 'enqueueMany', 'request', 'result', 'runWorker'])
 })

@@ -7,6 +7,8 @@
  * `strict: false` only if that keeps the content of each value in the payload, and not only of the refused one.
  */
 export function remedyFor(payload: unknown, refused: unknown, option: string): string {
+  if (typeof Object(refused).query === 'function')
+    return '. To join a transaction, call ackWithin or enqueueWithin, with the client as the first argument'
   const damaged: unknown[] = []
   function note(this: Readonly<Record<string, unknown>>, name: string, written: unknown): unknown {
     const value = ArrayBuffer.isView(this[name]) ? this[name] : written

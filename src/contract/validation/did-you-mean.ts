@@ -20,6 +20,15 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   ['leaseMs', 'lockDuration visibilityTimeout', "Set the queue's leaseMs"],
   ['rate', 'limiter', "Set the queue's rate: { limit, perMs }"],
   ['retention', 'removeOnComplete removeOnFail', "Set the queue's retention"],
+  ['', 'debounce', "Pass { id, ifExists: 'again', delayMs } to enqueue"],
+  ['key', 'tenant groupId', 'Pass a key to enqueue. peekPage({ state, key }) lists and counts its messages'],
+  ['storeResult', 'keepResult', 'Write mergeMap(handler, { concurrency, storeResult })'],
+  [
+    '',
+    'strategy priorities weights',
+    'To prefer a source, write merge([[source, { priority }], other]), or give it a weight',
+  ],
+  ['', 'compensate compensation undo', 'Call run.undo after the step'],
   ['ifExists', 'replace jobKeyMode', 'Pass ifExists to enqueue'],
   [
     '',

@@ -24,6 +24,7 @@ import { letFinish } from '../../engine/source/interruption.ts'
 import { Scope, type ScopeOptions } from '../../engine/source/scope.ts'
 import type { StopOptions } from '../../engine/source/stopping.ts'
 import { warnOfCut } from '../../engine/source/tail.ts'
+import { disposalsBehind } from '../../engine/store/disposal.ts'
 
 export type Each<T> = (value: T, index: number) => unknown
 
@@ -107,6 +108,7 @@ export async function sink<T>(
   ]
 
   // Read until the flow ends.
+  let disposals: Iterable<Promise<unknown>> = []
   try {
     const reading = each
       ? callForEach(new FlowIterator(() => reader, scope), each)
@@ -114,6 +116,7 @@ export async function sink<T>(
     subscribeInputs()
     await reading
   } catch (error) {
+    disposals = disposalsBehind(error)
     // The source's own signal has stopped the source. Like an abort of the sink's signal, that is not an error.
     takeForStop(error, scope)
   } finally {
@@ -122,6 +125,7 @@ export async function sink<T>(
     await scope.closed()
     for (const stop of stopListening) stop()
     stopReports()
+    for (const disposal of disposals) await disposal
   }
   return scope.interruption?.throwLast() ?? resultOf(scope, scope.isUnfinished)
 }

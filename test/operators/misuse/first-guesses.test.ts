@@ -1,11 +1,13 @@
 /** A guess from the README, or from another library, gets a message that names the cure. */
-import { deadLetter, handle, mergeMap, Queue, retryInPlace, retryLater, Topic } from 'millrace'
+import { deadLetter, handle, merge, mergeMap, Queue, retryInPlace, retryLater, runWorker, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
+import pg from 'pg'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
 import { programOf } from '../../support/examples/recipes/excerpt.ts'
 
 const backend = memoryBackend()
@@ -19,6 +21,9 @@ const CALLS = {
   source: (options) => queue.source(options),
   runWorker: (options) => queue.runWorker(String, options),
   mergeMap: (options) => mergeMap(String, { concurrency: 1, ...options }),
+  'the function runWorker': (options) => runWorker(rx.EMPTY, options),
+  merge: (options) => merge([queue.source()], options),
+  stats: (options) => queue.stats(options),
   retryLater,
   retryInPlace,
 }
@@ -39,6 +44,10 @@ it.each([
   ['enqueue', 'run_at', 'Did you mean runAt?'],
   ['enqueue', 'jobId', 'Did you mean id?'],
   ['enqueue', 'attempts', "Set the queue's maxDeliveries"],
+  ['enqueue', 'debounce', "Pass { id, ifExists: 'again', delayMs } to enqueue"],
+  ['the function runWorker', 'storeResult', 'Write mergeMap(handler, { concurrency, storeResult })'],
+  ['merge', 'strategy', 'To prefer a source, write merge([[source, { priority }], other])'],
+  ['stats', 'key', 'Pass a key to enqueue. peekPage({ state, key }) lists and counts its messages'],
   ['enqueue', 'colour', 'The options are id, '],
   ['source', 'visibilityTimeoutMs', 'Did you mean leaseMs, in milliseconds?'],
   ['runWorker', 'backoff', 'Did you mean retry?'],
@@ -61,6 +70,40 @@ it('a backend or a queue in the place of the options shows the object', () => {
 
 it('enqueueMany names enqueueAll', () => {
   expect(() => queue.enqueueMany(['a'])).toThrow('Call enqueueAll(')
+})
+
+it.each([
+  ['queue.result', () => queue.result('a'), 'outcome(id)'],
+  ['topic.subscribe', () => new Topic('news', { backend }).subscribe('mail'), 'group(name)'],
+])('%s names its cure', (_, call, cure) => {
+  expect(call).toThrow(cure)
+})
+
+it('a transaction as the result of an ack names ackWithin, and no codec that would ack outside it', async () => {
+  const jobs = new Queue('transaction', { backend })
+  await jobs.enqueue('a')
+  const job = await jobs.receive()
+  await expect(job.ack({ tx: new pg.Client() })).rejects.toThrow(/give back as it is\. To join .* ackWithin/)
+  await job.release()
+})
+
+it('the error of an `await using` block comes before the ClosedError of its worker', async () => {
+  const errors: string[] = []
+  async function block() {
+    await using _slow = new Queue('other', { backend: slowToClose })
+    await using jobs = new Queue('jobs', { backend: slowToClose })
+    await jobs.size()
+    jobs.work(String).catch((error) => errors.push(error.name))
+    throw new RangeError('a bug')
+  }
+  const slowToClose = memoryBackend()
+  const open = slowToClose.open.bind(slowToClose)
+  vi.spyOn(slowToClose, 'open').mockImplementation((...args) =>
+    Object.assign(open(...args), { close: REAL_CLOCK.yieldToEventLoop }),
+  )
+
+  await block().catch((error) => errors.push(error.name))
+  await expect.poll(() => errors).toEqual(['RangeError', 'ClosedError'])
 })
 
 it('delivery.maxDeliveries names isLastAttempt', async () => {

@@ -20,20 +20,20 @@ export function starvedError(): PipelineError {
 
 export class StarvedBuffer {
   readonly findStarved: () => HeldClaim | undefined
-  readonly refuse: (error: PipelineError) => void
+  readonly onStarved: () => void
   #timer: Timer | undefined
 
   /** `findStarved` returns a message of the operator, for as long as nothing can move. */
-  constructor(findStarved: () => HeldClaim | undefined, refuse: (error: PipelineError) => void) {
+  constructor(findStarved: () => HeldClaim | undefined, onStarved: () => void) {
     this.findStarved = findStarved
-    this.refuse = refuse
+    this.onStarved = onStarved
   }
 
   /** Call it after each change. */
   update(): void {
     this.#timer?.stop()
     this.#timer = this.findStarved()?.queue.clock.after(PATIENCE_MS, () => {
-      if (this.findStarved()) this.refuse(starvedError())
+      if (this.findStarved()) this.onStarved()
     })
   }
 }

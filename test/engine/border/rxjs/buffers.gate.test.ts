@@ -97,10 +97,10 @@ describe('an operator that waits for more messages than it will get', () => {
   it.each([
     ['bufferCount', 1, {}, [rx.bufferCount(10), save]],
     ['bufferCount before handle', 1, {}, [rx.bufferCount(10), handled]],
-    ['bufferCount after tap', 1, {}, [rx.tap(), rx.bufferCount(10), save]],
+    ['bufferCount after tap', 1, {}, [rx.tap(rx.noop), rx.bufferCount(10), save]],
     ['bufferCount with too little credit', 1, { credit: 5 }, [rx.bufferCount(10), save]],
     ['toArray', 1, { until: 'empty' }, [rx.toArray(), save]],
-    ['bufferCount after tap and before handle', 45, {}, [rx.tap(), rx.bufferCount(10), handled]],
+    ['bufferCount after tap and before handle', 45, {}, [rx.tap(rx.noop), rx.bufferCount(10), handled]],
     ['the last buffer of a source that ends', 45, { until: 'empty', credit: 30 }, [rx.bufferCount(10), handled]],
   ])('is refused, and loses no message and no attempt: %s, within %i s', (_, seconds, options, operators) =>
     marbles(async (helpers) => {
@@ -113,6 +113,15 @@ describe('an operator that waits for more messages than it will get', () => {
       expect(messages.filter(({ attempt }) => attempt > 1)).toEqual([])
     }),
   )
+
+  it('gets a warning long before its refusal, if an earlier operator could be acking', () =>
+    marbles(async (helpers) => {
+      const [{ queue }, stalledAt] = [await numbers(helpers, 25), []]
+      const source = queue.source({ graceMs: 0 })
+      source.events.subscribe(({ type }) => type === 'stalled' && stalledAt.push(now()))
+      await expect(run(pipe(source, rx.tap(rx.noop), rx.bufferCount(10), handled))).rejects.toThrow(/Use batch/)
+      expect(stalledAt[0]).toBeLessThan(2_000)
+    }))
 })
 
 describe('no refusal meets', () => {

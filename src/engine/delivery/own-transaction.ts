@@ -14,6 +14,7 @@ import type {
   SqlTransaction,
 } from '../../contract/driver/driver.ts'
 import { InvalidOptionError, UnsettledError, UnsupportedError } from '../../contract/errors/errors.ts'
+import { isPrisma8 } from '../../contract/validation/prisma.ts'
 import { AckWatch } from '../claim/ack-watch.ts'
 import { ackCommand } from '../claim/ack-with.ts'
 import { ACK, forClaim, withNotes } from '../claim/commands.ts'
@@ -76,7 +77,7 @@ export function asyncVerbsOf(
   transaction: SqlTransaction,
 ): AsyncTransactions {
   if (!driver.asyncTransactions) throw unsupported(driver, backend.name, 'asyncTransactions')
-  if (typeof transaction?.query === 'function') return driver.asyncTransactions
+  if (typeof transaction?.query === 'function' && !isPrisma8(transaction)) return driver.asyncTransactions
   const expected =
     'a client of pg, or the result of fromDrizzle, fromKnex, fromKysely or fromPrisma of millrace/postgres'
   throw new InvalidOptionError('transaction', transaction, expected)

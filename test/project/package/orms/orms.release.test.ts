@@ -69,6 +69,13 @@ it.each(Object.keys(RECIPES))(
   },
 )
 
+it('a transaction of Prisma 8 without its adapter gets an error that names fromPrisma', async () => {
+  await server.query('CREATE DATABASE bare')
+  project.write('bare.js', changed(RECIPES['prisma.js'], 'fromPrisma(tx)', 'tx'))
+  const running = project.run('env', `DATABASE_URL=${new URL('bare', server.url)}`, node, 'use.js', 'bare.js')
+  await expect(running).rejects.toThrow(/InvalidOptionError: transaction must be .* fromPrisma/)
+})
+
 it('the first example of the page on PostgreSQL stores its message', async () => {
   const [, code] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(join(ROOT, 'docs/manual/postgres.md'), 'utf8'))
   project.write('first.ts', changed(code, 'postgres://localhost/shop', server.url))

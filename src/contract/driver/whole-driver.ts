@@ -7,10 +7,8 @@ import { UnsupportedError } from '../errors/errors.ts'
 import type { Backend, BackendOwner, Page, Paged, QueueDriver, StoredDeadLetter, StoredMessage } from './driver.ts'
 import { MAX_SEARCHED_FOR_RETRIES, RETRY_STATES, type RetryPage, waitsForRetry } from './waiting-retries.ts'
 
-type OptionalVerb = Exclude<
-  { [Name in keyof QueueDriver]-?: undefined extends QueueDriver[Name] ? Name : never }[keyof QueueDriver],
-  'ownTransaction' | 'asyncTransactions'
->
+type Verb = Exclude<keyof QueueDriver, 'ownTransaction' | 'asyncTransactions'>
+type OptionalVerb = { [Name in Verb]: undefined extends QueueDriver[Name] ? Name : never }[Verb]
 type OptionalVerbs = Required<Pick<QueueDriver, OptionalVerb>>
 
 const ORIGIN = Symbol('origin')
@@ -89,19 +87,47 @@ function refusal(feature: string, what = feature): (this: WholeDriver) => Promis
   }
 }
 
-/** Never changes the backend's own driver, which may be frozen. Looks each verb up at its call, so a spy may come later. */
+export const VERBS: Readonly<Record<Verb, unknown>> = {
+  ...FALLBACKS,
+  arrivals: true,
+  settings: true,
+  configure: true,
+  enqueue: true,
+  claim: true,
+  settle: true,
+  renew: true,
+  sweep: true,
+  stats: true,
+  list: true,
+  deadLetters: true,
+  requeueDead: true,
+  purgeDead: true,
+  purge: true,
+  pause: true,
+  resume: true,
+  cancel: true,
+  outcome: true,
+  explain: true,
+  close: true,
+}
+
+/** The prototype of each whole driver. It looks a verb up at each call, so a spy may come later. */
+const FORWARDS: object = Object.fromEntries((Object.keys(VERBS) as Verb[]).map((verb) => [verb, forward(verb)]))
+
+function forward(verb: Verb): (this: WholeDriver, ...request: unknown[]) => unknown {
+  return function (...request) {
+    const { own } = this[ORIGIN]
+    const method = own[verb]
+    return method ? Reflect.apply(method, own, request) : Reflect.apply(Reflect.get(FALLBACKS, verb), this, request)
+  }
+}
+
+/** Never changes the backend's own driver, which may be frozen. */
 export function openDriver(backend: Backend, queue: string, owner?: BackendOwner): WholeDriver {
   const own: QueueDriver = backend.open(queue, owner ?? { close: () => own.close() })
-  return new Proxy<WholeDriver>(
-    { ...own, ...FALLBACKS, [ORIGIN]: { backend: backend.name, own } },
-    {
-      get(filled, key) {
-        const member = Reflect.get(own, key)
-        // A method may use private fields of its driver.
-        return typeof member === 'function' ? member.bind(own) : (member ?? Reflect.get(filled, key))
-      },
-    },
-  )
+  const { ownTransaction, asyncTransactions } = own
+  const origin = { backend: backend.name, own }
+  return Object.assign(Object.create(FORWARDS), { [ORIGIN]: origin, ownTransaction, asyncTransactions })
 }
 
 /** Whether a fallback or a refusal answers this verb. Only for a caller whose other work depends on that. */

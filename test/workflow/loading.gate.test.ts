@@ -8,8 +8,8 @@ const ROOT = new URL('../../', import.meta.url)
 function loadedBy(file: URL, found = new Set<string>()): Set<string> {
   if (found.has(file.href)) return found
   found.add(file.href)
-  const imports = readFileSync(file, 'utf8').matchAll(/^(?:import|export|\}).* '(\.[^']*)\.(c?)js'$/gm)
-  for (const [, path, kind] of imports) loadedBy(new URL(`${path}.${kind ? 'cjs' : 'ts'}`, file), found)
+  const imports = readFileSync(file, 'utf8').matchAll(/^(?:import|export|\}).* '(\.[^']*)'$/gm)
+  for (const [, path] of imports) loadedBy(new URL(path, file), found)
   return found
 }
 

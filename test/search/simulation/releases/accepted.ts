@@ -18,6 +18,7 @@ import { type Program, pathOf, type Step } from './program.ts'
 
 const hasLabels = ({ sink, perKey }: Program) => sink === 'runWorker' && !perKey
 const meetsOutage = (step: Step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'outage')
+const hasSlowCalls = (step: Step) => 'call' in step && step.call.troubles.some(({ kind }) => kind === 'slow')
 
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = [
@@ -30,6 +31,11 @@ const programs: readonly Kind<Program, Seen, Bound>[] = [
     changelog: 'a failing tenant may take all lanes',
     fields: ['moreCalls'],
     when: (program) => hasLabels(program) && pathOf(program.steps, 0).some(meetsOutage),
+  },
+  {
+    changelog: 'a tenant waits behind a slow one',
+    fields: ['longerWaits'],
+    when: (program) => hasLabels(program) && pathOf(program.steps, 0).some(hasSlowCalls),
   },
   // The dead letter comes instead of the last wait, and no warning says that work may expire.
   {

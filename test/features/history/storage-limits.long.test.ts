@@ -6,6 +6,7 @@ import { memoryBackend } from 'millrace/memory'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { openDriver } from '../../../src/contract/driver/whole-driver.ts'
 import { readDetails } from '../../../src/diagnosis/evidence.ts'
 import { findingsOf } from '../../../src/diagnosis/findings.ts'
 import { bury, millrace, openStore } from '../../support/cli/in-process.ts'
@@ -131,7 +132,7 @@ it('the command sets the bounds, and says how many dead letters they have delete
 it.each([0, 1])('the diagnosis sees the deaths in a queue that stays at maxDead %i', async (maxDead) => {
   const backend = memoryBackend()
   const queue = queueOn(backend, { retention: { maxDead } }, 'q')
-  const driver = backend.open('q', { close: () => driver.close() })
+  const driver = openDriver(backend, 'q')
   await bury(queue, ['a'])
   const before = { at: Date.now() - 2_000, stats: await queue.stats() }
   await bury(queue, ['b', 'c', 'd'])

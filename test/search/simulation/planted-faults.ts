@@ -101,7 +101,7 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
   },
   'prefetch-in-pause': {
     file: 'src/engine/lanes/recheck.ts',
-    changes: { 'haveChanged || pauses?.isQueuePaused': 'haveChanged' },
+    changes: { 'haveChanged || pauses.isQueuePaused': 'haveChanged' },
     rule: 'a prefetched message does not start in a pause that has lasted a second',
     from: 12,
   },

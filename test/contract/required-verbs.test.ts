@@ -94,6 +94,7 @@ const REFUSALS: Record<string, [Call, string, string?]> = {
     'keyLimits',
     'does not support setKeyLimits: its driver, or a wrapper, lacks that method',
   ],
+  'a repair': [(queue) => queue.deadLetters.requeue('dead', { payload: 'x' }), 'inspect'],
   'purge of a key': [(queue) => queue.purge({ key: 'k' }), 'purge({ key })'],
   remove: [(queue) => queue.remove({ force: true }), 'remove'],
   enqueueIn: [(queue) => queue.enqueueIn({}, 'x'), 'ownTransactions'],

@@ -7,7 +7,9 @@ import { checkOptions } from './check-options.ts'
 
 /** The options that a caller may expect of any method. */
 const USUAL_NAMES: ReadonlySet<string> = new Set(
-  'key state signal timeoutMs graceMs drainMs delayMs limit expect reason force db tx trx transaction'.split(' '),
+  'key tenant state signal timeoutMs graceMs drainMs delayMs limit expect reason force db tx trx transaction'.split(
+    ' ',
+  ),
 )
 
 /** Leaves out what a callback gets after its value: an index from `map`, or `{ signal }` from the helpers of Node's streams. */

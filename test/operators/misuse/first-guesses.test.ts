@@ -48,6 +48,7 @@ it.each([
   ['the function runWorker', 'storeResult', 'Write mergeMap(handler, { concurrency, storeResult })'],
   ['merge', 'strategy', 'To prefer a source, write merge([[source, { priority }], other])'],
   ['stats', 'key', 'Pass a key to enqueue. peekPage({ state, key }) lists and counts its messages'],
+  ['stats', 'tenant', 'Pass a key to enqueue'],
   ['enqueue', 'colour', 'The options are id, '],
   ['source', 'visibilityTimeoutMs', 'Did you mean leaseMs, in milliseconds?'],
   ['runWorker', 'backoff', 'Did you mean retry?'],

@@ -23,8 +23,7 @@ const shared = globalThis as { [SIBLINGS]?: WeakMap<Backend, Siblings> }
 
 function siblingsOn(backend: Backend): Siblings {
   shared[SIBLINGS] ??= new WeakMap()
-  const siblings = shared[SIBLINGS].getOrInsertComputed(backend, () => ({ queues: new WeakList() }))
-  return siblings
+  return shared[SIBLINGS].getOrInsertComputed(backend, () => ({ queues: new WeakList() }))
 }
 
 /** A queue that opens while its backend closes takes calls, and no consumers. */

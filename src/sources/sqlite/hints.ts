@@ -87,8 +87,7 @@ export class SqliteHints {
   }
 
   #boardOf(queue: string): Board {
-    const board = this.#boards.getOrInsertComputed(queue, () => new HintBoard())
-    return board
+    return this.#boards.getOrInsertComputed(queue, () => new HintBoard())
   }
 
   #removeUnused(): void {

@@ -130,6 +130,5 @@ export async function noteCounts(
 const ofMonitor = new WeakMap<object, SharedReads>()
 
 export function readsOf({ monitor }: RouteContext): SharedReads {
-  const reads = ofMonitor.getOrInsertComputed(monitor, () => new SharedReads())
-  return reads
+  return ofMonitor.getOrInsertComputed(monitor, () => new SharedReads())
 }

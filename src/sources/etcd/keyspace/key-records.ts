@@ -139,8 +139,7 @@ export class KeyRecords {
   }
 
   digestOf(key: string): string {
-    const digest = this.#digests.getOrInsertComputed(key, () => bookKeyOf(key))
-    return digest
+    return this.#digests.getOrInsertComputed(key, () => bookKeyOf(key))
   }
 
   /** Writes the changed records. */

@@ -157,7 +157,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await asDisposal(this.#queue, () => this.close())
+    await asDisposal([this.#queue, ...this.#groups], () => this.close())
   }
 
   /** @internal Names the cure for a guess that no compiler has checked. */

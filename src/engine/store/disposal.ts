@@ -7,35 +7,49 @@
 import type { Backend } from '../../contract/driver/driver.ts'
 import type { Clock } from '../../contract/runtime/clock.ts'
 
-/** The running disposals of a backend. An error that has stopped a worker shares the set of its backend. */
-const disposals = new WeakMap<object, Set<Promise<unknown>>>()
+interface Disposed {
+  readonly backend: Backend
+  readonly clock: Clock
+}
 
+/** The disposals of one block. */
+type Block = Set<Promise<unknown>>
+
+/** The block that disposes of a queue, or that has caused an error. */
+const blocks = new WeakMap<object, Block>()
+/** A disposal that begins in the tick in which another has ended belongs to the same block. */
+const justEnded = new WeakMap<Backend, Block>()
+
+/** `close` closes these queues, which share a backend. */
 export async function asDisposal(
-  { backend, clock }: { readonly backend: Backend; readonly clock: Clock },
+  queues: readonly [Disposed, ...Disposed[]],
   close: () => Promise<unknown>,
 ): Promise<void> {
-  const running = disposals.getOrInsertComputed(backend, () => new Set())
+  const [{ backend, clock }] = queues
   const { promise, resolve } = Promise.withResolvers<void>()
-  running.add(promise)
+  const block = (justEnded.get(backend) ?? new Set()).add(promise)
+  justEnded.delete(backend)
+  for (const queue of queues) blocks.set(queue, block)
   try {
     await close()
   } finally {
-    // The block goes on meanwhile, perhaps to close its next queue.
+    justEnded.set(backend, block)
     void clock.yieldToEventLoop().then(() => {
-      running.delete(promise)
+      if (justEnded.get(backend) === block) justEnded.delete(backend)
+      block.delete(promise)
       resolve()
     })
   }
 }
 
 /** Call it with the error that ends the workers of a closing queue. */
-export function markIfDisposing<E extends object>(error: E, backend: Backend): E {
-  const running = disposals.get(backend)
-  if (running?.size) disposals.set(error, running)
+export function markIfDisposing<E extends object>(error: E, queue: Disposed): E {
+  const block = blocks.get(queue)
+  if (block) blocks.set(error, block)
   return error
 }
 
 /** Await these before you reject with the error. The set grows while the block closes further queues. */
 export function disposalsBehind(error: unknown): Iterable<Promise<unknown>> {
-  return disposals.get(error as object) ?? []
+  return blocks.get(error as object) ?? []
 }

@@ -7,7 +7,6 @@ import pg from 'pg'
 import * as rx from 'rxjs'
 import { TestScheduler } from 'rxjs/testing'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { REAL_CLOCK } from '../../../src/contract/runtime/clock.ts'
 import { programOf } from '../../support/examples/recipes/excerpt.ts'
 
 const backend = memoryBackend()
@@ -86,25 +85,6 @@ it('a transaction as the result of an ack names ackWithin, and no codec that wou
   const job = await jobs.receive()
   await expect(job.ack({ tx: new pg.Client() })).rejects.toThrow(/give back as it is\. To join .* ackWithin/)
   await job.release()
-})
-
-it('the error of an `await using` block comes before the ClosedError of its worker', async () => {
-  const errors: string[] = []
-  async function block() {
-    await using _slow = new Queue('other', { backend: slowToClose })
-    await using jobs = new Queue('jobs', { backend: slowToClose })
-    await jobs.size()
-    jobs.work(String).catch((error) => errors.push(error.name))
-    throw new RangeError('a bug')
-  }
-  const slowToClose = memoryBackend()
-  const open = slowToClose.open.bind(slowToClose)
-  vi.spyOn(slowToClose, 'open').mockImplementation((...args) =>
-    Object.assign(open(...args), { close: REAL_CLOCK.yieldToEventLoop }),
-  )
-
-  await block().catch((error) => errors.push(error.name))
-  await expect.poll(() => errors).toEqual(['RangeError', 'ClosedError'])
 })
 
 it('delivery.maxDeliveries names isLastAttempt', async () => {

@@ -152,6 +152,7 @@ async function shootOutage(): Promise<void> {
     await shop.close()
     await redis.stop()
     const shootAlert = async (name: string, page: Page) => {
+      if (!isWanted(name)) return
       await page.getByRole('alert').first().waitFor({ timeout: 90_000 })
       await shoot(name, page)
     }

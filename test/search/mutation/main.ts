@@ -24,7 +24,7 @@ const MUTANTS_PER_PROCESS = 200
 
 const command = new Command('npm run mutate --')
   .description('Draws mutants of the operators, the sinks and their engine, and runs the tests that reach each.')
-  .argument('[places...]', 'draw only from these folders, files or lines, such as src/sinks/run.ts:18')
+  .argument('[places...]', 'draw only from these folders or files, such as src/sinks, or from a FILE:LINE')
   .option('--seed <seed>', 'decides the draw', wholeNumber, 1)
   .option('--count <count>', 'how many mutants to draw', wholeNumber, 100)
   .option('--from <number>', 'continue an interrupted draw at this mutant', wholeNumber, 1)

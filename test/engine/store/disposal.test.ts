@@ -2,13 +2,16 @@
 import { Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Workflow } from 'millrace/workflow'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { onFakeClock, pass, stopwatch } from '../../support/fake-clock.ts'
 
 function slowToClose() {
   const backend = memoryBackend()
   const open = backend.open.bind(backend)
-  vi.spyOn(backend, 'open').mockImplementation((...args) => Object.assign(open(...args), { close: () => pass(10) }))
+  // The garbage collector closes each driver once more, after the test.
+  const close = vi.fn(() => pass(10))
+  onTestFinished(() => void close.mockResolvedValue())
+  backend.open = (...args) => Object.assign(open(...args), { close })
   return backend
 }
 

@@ -93,10 +93,15 @@ export class Service {
   /** Waits until the outage is over, and the queue has no open job. */
   async untilIdle(queue): Promise<void> {
     await this.outage.hasEnded.promise
-    await until('no job is open', async () => {
-      const { ready, delayed, claimed } = await queue.stats()
-      return ready + delayed + claimed === 0
-    })
+    // The bound is for a hang. A slow machine may need longer for a whole backlog.
+    for (let fewest = Number.POSITIVE_INFINITY; fewest > 0;) {
+      await until('fewer jobs are open', async () => {
+        const { ready, delayed, claimed } = await queue.stats()
+        const [open, before] = [ready + delayed + claimed, fewest]
+        if (open <= before / 2) fewest = open
+        return fewest < before || open === 0
+      })
+    }
   }
 
   /** Each job has run once with its `Date` as a string, and each failing job has had its attempts. */

@@ -94,12 +94,13 @@ export class Service {
   async untilIdle(queue): Promise<void> {
     await this.outage.hasEnded.promise
     // The bound is for a hang. A slow machine may need longer for a whole backlog.
-    for (let fewest = Number.POSITIVE_INFINITY; fewest > 0;) {
-      await until('fewer jobs are open', async () => {
+    let open = Number.POSITIVE_INFINITY
+    while (open > 0) {
+      const half = open / 2
+      await until('half of the open jobs have ended', async () => {
         const { ready, delayed, claimed } = await queue.stats()
-        const [open, before] = [ready + delayed + claimed, fewest]
-        if (open <= before / 2) fewest = open
-        return fewest < before || open === 0
+        open = ready + delayed + claimed
+        return open <= half
       })
     }
   }

@@ -162,7 +162,7 @@ export class Dispatcher {
 
   async #openQueue({ httpCall, access, target }: RoutedCall): Promise<Queue> {
     const { group } = target as Target
-    const found = await this.#queues.find(target as Target, access.action, httpCall)
+    const found = await this.#queues.find(target as Target, access.action, httpCall, access.changes)
     if (found instanceof Queue !== (group === undefined)) {
       const is = found instanceof Queue ? 'a queue, and has no groups' : 'a topic. Name one of its groups'
       throw new Refusal('NOT_FOUND', `${describeValue(found.name)} is ${is}`)

@@ -81,15 +81,18 @@ export class StoreQueues {
     this.#connection ??= this.options.backend.open('', { close: async () => this.#connection?.close() })
   }
 
-  /** Fulfils with the queue or the topic, which stays open until the request has its answer. */
-  async find(target: Target, action: DashboardAction, httpCall: HttpCall): Promise<Queue | Topic> {
+  /**
+   * Fulfils with the queue or the topic, which stays open until the request has its answer. With `checksStore`, an open object
+   * does not prove that its queue exists, because another process may have removed that.
+   */
+  async find(target: Target, action: DashboardAction, httpCall: HttpCall, checksStore = false): Promise<Queue | Topic> {
     const creates = action === 'push' || action === 'receive' || action === 'stream'
     // A removal closes the object of its queue.
     const last = this.#entries.get(target.name)
     if (last && insideOf(last.opened).isClosed) this.#entries.delete(target.name)
-    const kept = this.#findOpen(target, action === 'push', creates)
+    const kept = checksStore ? undefined : this.#findOpen(target, action === 'push', creates)
     const { name, codec } = kept === undefined ? await this.#findStored(target, creates) : { name: kept, codec: '' }
-    const entry = this.#entries.get(name) ?? this.#open(name, codec)
+    const entry = this.#entries.get(name) ?? this.#open(name, codec, creates)
     if (entry.opened instanceof Topic && target.name === target.queue) entry.hasPlainName = true
     this.#entries.delete(name)
     this.#entries.set(name, entry)
@@ -130,13 +133,14 @@ export class StoreQueues {
     throw new Refusal('NOT_FOUND', `the store has no ${kind} ${describeValue(target.queue)}`)
   }
 
-  #open(name: string, codec: string): Entry {
+  #open(name: string, codec: string, mayCreate: boolean): Entry {
     if (this.#isClosed) throw new ClosedError('the dashboard')
     this.#makeRoom()
     const { backend, middleware = [] } = this.options
     const options = { backend, middleware, codec: codec === 'json' ? json() : anyCodec(codec) }
     const topic = partsOfTopic(name)?.topic
     const opened = topic === undefined ? new Queue(name, options) : new Topic(topic, options)
+    insideOf(opened).mayCreate = mayCreate
     return { opened, users: 0 }
   }
 

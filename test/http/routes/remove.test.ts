@@ -19,6 +19,30 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     expect(await ask('/queues/acme/stats')).toMatchObject({ enqueuedTotal: 1 })
   })
 
+  it('changes no queue that a colleague has removed, although it has that queue open', async () => {
+    const backend = storeOf(kind)
+    const { ask, call } = operatorOf(backend)
+    await ask('/queues/acme/push', { payload: 1 })
+    await queueOn(backend, {}, 'acme').remove({ force: true })
+    expect(await call('/queues/acme/pause', {})).toMatchObject(refusal(404, 'NOT_FOUND'))
+    expect(await call('/queues/acme/remove', {})).toMatchObject(refusal(404, 'NOT_FOUND'))
+    expect(await backend.queues()).toEqual([])
+  })
+
+  it('does not bring back a queue that is removed while a read opens it', async () => {
+    const backend = storeOf(kind)
+    const queue = queueOn(backend, {}, 'acme')
+    await queue.enqueue(1)
+    // The last call before the dashboard opens the queue. Except on SQLite, the search for the queue makes one before it.
+    const found = backend.inject({ verb: 'settings', kind: 'hold-reply', nth: kind === 'sqlite' ? 1 : 2 })
+    const reading = operatorOf(backend).ask('/queues/acme/stats')
+    await found.reached
+    await queue.remove({ force: true })
+    found.release()
+    expect(await reading).toMatchObject({ ready: 0 })
+    expect(await backend.queues()).toEqual([])
+  })
+
   it('cancels the open steps of a removed workflow, and no other message of their queue', async () => {
     const backend = storeOf(kind)
     const { ask } = operatorOf(backend)

@@ -93,16 +93,10 @@ export class Service {
   /** Waits until the outage is over, and the queue has no open job. */
   async untilIdle(queue): Promise<void> {
     await this.outage.hasEnded.promise
-    // The bound is for a hang. A slow machine may need longer for a whole backlog.
-    let open = Number.POSITIVE_INFINITY
-    while (open > 0) {
-      const half = open / 2
-      await until('half of the open jobs have ended', async () => {
-        const { ready, delayed, claimed } = await queue.stats()
-        open = ready + delayed + claimed
-        return open <= half
-      })
-    }
+    await until('no job is open', async () => {
+      const { ready, delayed, claimed } = await queue.stats()
+      return ready + delayed + claimed === 0
+    })
   }
 
   /** Each job has run once with its `Date` as a string, and each failing job has had its attempts. */

@@ -169,10 +169,7 @@ class Play {
   /** Counts only where the program asks for an order. Elsewhere a release keeps an order by chance. */
   #overtakenOf(tenant: number, order: readonly number[]): number {
     const { program } = this
-    const whole = pathOf(program.steps, tenant)
-    // Messages leave `mapParts` as they finish, so no later step can keep the order of the queue.
-    const end = whole.findIndex(({ kind }) => kind === 'mapParts')
-    const path = end < 0 ? whole : whole.slice(0, end)
+    const path = pathOf(program.steps, tenant)
     const isAcrossKeys = path.some((step) => 'ordered' in step || (step.kind === 'oneAtATime' && step.by === 'tenant'))
     const isInKey = program.perKey?.concurrency === 1 || path.some(({ kind }) => kind === 'oneAtATime')
     if (!isAcrossKeys && (!isInKey || program.hasDistinctKeys)) return 0

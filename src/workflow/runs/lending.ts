@@ -11,11 +11,12 @@
  */
 import type { Activation } from '../activation/activation.ts'
 import { unreported } from '../steps/checks.ts'
+import { CHILDREN_WATCHED } from '../stored/limits.ts'
 import type { RunRecord } from '../stored/record.ts'
-import type { Step } from '../stored/step.ts'
+import { oldestRange, type Step } from '../stored/step.ts'
 import { passedPlaceMessage } from '../turns.ts'
 import { type FoundRun, findHeldRun, holdsBack } from './deadlock.ts'
-import { CHILDREN_WATCHED, isUnderWay, leavePlace, queueUp } from './places.ts'
+import { isUnderWay, leavePlace, queueUp } from './places.ts'
 
 /** When a run with a place first searches for a circle of waits. */
 const FIRST_CHECK_MS = 1_000
@@ -105,8 +106,7 @@ async function putFirst(activation: Activation, { id, record }: FoundRun): Promi
 async function* childrenOf(activation: Activation, max: number): AsyncGenerator<FoundRun, undefined> {
   const { openSteps, host } = activation
   for (const step of openSteps.filter((each) => hasChildren(each) && each.queue === host.records.name)) {
-    const from = step.checked ?? 0
-    const open = await unreported(activation, step, from, Math.min(step.sent, from + max))
+    const open = await unreported(activation, step, ...oldestRange(step, max))
     for (let at = 0; at < open.length; at += CHILDREN_PER_READ) {
       const ids = open.slice(at, at + CHILDREN_PER_READ).map(({ id }) => id)
       for (const [index, record] of (await activation.read<RunRecord>(ids)).entries())

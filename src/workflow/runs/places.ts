@@ -15,14 +15,13 @@ import type { Activation } from '../activation/activation.ts'
 import type { WorkerCallOptions } from '../records.ts'
 import type { Call } from '../replay/calls.ts'
 import type { Host } from '../stored/host.ts'
+import { CHILDREN_WATCHED } from '../stored/limits.ts'
 import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.ts'
 import { hasEffects } from '../stored/step.ts'
 import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.ts'
 
 /** A waiting run wakes so often. It then replaces a deleted ticket. */
 export const RECHECK_MS = 3_600_000
-/** Each activation of a parent looks at so many children of each step. Its checks look at more. */
-export const CHILDREN_WATCHED = 100
 
 export function wantsTicket(record: RunRecord | undefined, { ticket }: Offer): boolean {
   return record?.turn?.ticket === ticket && !record.end
@@ -110,7 +109,7 @@ export function queueUp(activation: Activation, delayMs: number): void {
 export function wakeParent(activation: Activation): void {
   const { host, record } = activation
   const parent = record.turn && host.turns.hasPlaceLimit ? parentOf(host, record) : undefined
-  if (parent && (hasBegun(record) || parent.index < CHILDREN_WATCHED))
+  if (parent && (hasBegun(record) || record.isWatched || parent.index < CHILDREN_WATCHED))
     activation.carry({ queue: host.records.name, message: childQueuedMessage(parent.run) })
 }
 

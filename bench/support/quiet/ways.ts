@@ -2,7 +2,7 @@
 import * as m from 'millrace'
 import { Schedules } from 'millrace/workflow'
 import * as rx from 'rxjs'
-import { pause } from '../../support/real-time.ts'
+import { pause } from '../../../test/support/real-time.ts'
 import { OUTAGE, REASONS, type Reason } from './reasons.ts'
 import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.ts'
 
@@ -74,7 +74,10 @@ const WAYS: Readonly<Record<string, Way>> = {
   'work with prefetch': { consume: ({ queue, handler, signal }) => queue.work(handler, { prefetch: 2, signal }) },
   forEach: { consume: ({ queue, settle, signal }) => m.forEach(queue.source(), settle, { signal }) },
   toQueue: { consume: ({ queue, other, handler, signal }) => m.toQueue(queue.source(), other, handler, { signal }) },
-  toReadable: { consume: ({ queue, settle, signal }) => m.toReadable(queue.source(), { signal }).forEach(settle) },
+  toReadable: {
+    consume: ({ queue, settle, signal }) =>
+      m.toReadable(queue.source(), { signal }).forEach(async (delivery) => void (await settle(delivery))),
+  },
 
   adaptive: flow((t) => m.pipe(t.queue.source(), m.mergeMap(t.handler, m.adaptive({ max: LANES })))),
   concatMap: flow((t) => m.pipe(t.queue.source(), m.concatMap(t.handler))),
@@ -217,5 +220,5 @@ export const QUEUE_GROUPS: readonly Group[] = Object.entries(WAYS).flatMap(([tit
   if (!way.hasGaps) return [groupOf(title, { ...REASONS, ...(WITH_POLICY.test(title) && { 'an outage': OUTAGE }) })]
   // A handler that hangs keeps its backend listening. That would hide a loop that connects for each call.
   const { 'a key whose handlers hang': hangs, ...others } = REASONS
-  return [groupOf(title, others), groupOf(`${title}, with handlers that hang,`, { hangs })]
+  return [groupOf(title, others), groupOf(`${title}, with handlers that hang`, { hangs })]
 })

@@ -1,7 +1,18 @@
 /** The waits that belong to no queue of the user: those of workflows, schedules, limits in a pipeline, and outcomes. */
-import { bulkhead, circuitBreaker, merge, mergeMap, type Operator, pipe, rateLimit, run } from 'millrace'
+import {
+  type Backend,
+  bulkhead,
+  circuitBreaker,
+  type Delivery,
+  merge,
+  mergeMap,
+  type Operator,
+  pipe,
+  rateLimit,
+  run,
+} from 'millrace'
 import { Schedules, Workflow, type WorkflowOptions } from 'millrace/workflow'
-import { pause } from '../../support/real-time.ts'
+import { pause } from '../../../test/support/real-time.ts'
 import { type Case, type Group, HOUR_MS, type Scene, unlessLate } from './scene.ts'
 
 type Runs = Workflow<string, string>
@@ -10,7 +21,7 @@ type Step = (runs: Runs, scene: Scene) => Promise<unknown>
 /** Two workers have finished a first run when `begin` is called. The input of a run says what that run does. */
 function workflowCase(begin: Step, end?: Step, options: Partial<WorkflowOptions> = {}): Case {
   return async (scene) => {
-    const open = (backend) => new Workflow<string, string>(scene.name, { ...scene.on(backend), ...options })
+    const open = (backend: Backend) => new Workflow<string, string>(scene.name, { ...scene.on(backend), ...options })
     scene.start((backend) =>
       open(backend).runWorker(
         async (run, input) => {
@@ -70,13 +81,13 @@ function scheduleCase(
   begin: (schedules: Schedules, set: (everyMs: number) => Promise<void>) => Promise<unknown>,
 ): Case {
   return async (scene) => {
-    const open = (backend) => new Schedules(scene.name, scene.on(backend))
+    const open = (backend: Backend) => new Schedules(scene.name, scene.on(backend))
     const [schedules, queue] = [open(scene.producer), scene.queue(scene.producer)]
     await begin(schedules, (everyMs) => schedules.set('waiting', queue, 'early', { everyMs }))
     scene.start((backend) => open(backend).runWorker({ signal: scene.signal, handleSignals: false }))
     scene.end = async () => {
       await schedules.set('soon', queue, 'last', { everyMs: 1_000 })
-      await scene.work(await queue.take())
+      await scene.work((await queue.take()) ?? 'nothing')
     }
   }
 }
@@ -91,9 +102,12 @@ const SCHEDULES: Group = {
 }
 
 /** Both sources of a merge have messages, and an operator lets no more of them through. */
-function limitCase(payload: string, limit: (scene: Scene, backend) => Operator<unknown, unknown>): Case {
+function limitCase(
+  payload: string,
+  limit: (scene: Scene, backend: Backend) => Operator<Delivery<string>, Delivery<string>>,
+): Case {
   return async (scene) => {
-    const open = (backend) => ['', '-other'].map((suffix) => scene.queue(backend, {}, suffix))
+    const open = (backend: Backend) => ['', '-other'].map((suffix) => scene.queue(backend, {}, suffix))
     for (const queue of open(scene.producer)) await queue.enqueueAll(Array(6).fill({ payload, key: 'k' }))
     scene.start((backend) => {
       const sources = merge(open(backend).map((queue) => queue.source()))

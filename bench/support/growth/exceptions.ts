@@ -1,8 +1,9 @@
 /** The requests that do grow with the fleet. No exception allows a lock. `docs/manual/backends.md` must name each one. */
+import type { StoreName } from '../metered-stores.ts'
 import type { FEATURES, Load } from './features.ts'
 
 interface Exception {
-  readonly stores: readonly ('Redis' | 'PostgreSQL' | 'etcd')[]
+  readonly stores: readonly StoreName[]
   readonly features: readonly (keyof typeof FEATURES)[]
   readonly loads: readonly Load[]
 }
@@ -10,7 +11,7 @@ interface Exception {
 export const EXCEPTIONS: readonly Exception[] = [
   // On PostgreSQL and etcd, each waiting worker claims when a `rate` allows the next message.
   {
-    stores: ['PostgreSQL', 'etcd'],
+    stores: ['postgres', 'etcd'],
     features: ['a rate that binds', 'a rate for each key that binds'],
     loads: ['busy', 'calm'],
   },

@@ -1,5 +1,6 @@
+import assert from 'node:assert/strict'
 import type { Backend } from 'millrace'
-import type { Meter } from '../../support/quiet-service/meters.ts'
+import type { Meter } from '../../../test/support/servers/meters.ts'
 import { type Group, Scene } from './scene.ts'
 
 /** Runs the cases of a group on two backends behind one meter, and keeps their bill. */
@@ -43,9 +44,18 @@ export class Site {
     return this.requests.filter((text) => text.includes(name)).length
   }
 
-  /** Whether the meter has seen a request of each case, at any time. */
-  get hasMeteredAll(): boolean {
-    return [...this.scenes.values()].every(({ name }) => this.#meter?.requests.some((text) => text.includes(name)))
+  /** Ends the wait of each case. Rejects unless its workers have only been waiting, and the meter has seen them. */
+  async wake(): Promise<void> {
+    for (const [reason, scene] of this.scenes) {
+      const where = `${this.group.title}, with ${reason}`
+      assert.deepEqual(scene.errors, [], `${where}: a worker has ended`)
+      assert(!scene.seen.includes('last'), `${where}: a worker has not waited`)
+      assert(
+        this.#meter?.requests.some((text) => text.includes(scene.name)),
+        `${where}: the meter has seen no request`,
+      )
+      await scene.endWait()
+    }
   }
 
   async stop(): Promise<void> {

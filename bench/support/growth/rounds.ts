@@ -1,14 +1,14 @@
 /**
  * Plays a fleet on one queue in rounds, and counts what each round costs.
  *
- * Each worker has one lane and a backend of its own, and the test ends each job. So a slow machine changes neither
+ * Each worker has one lane and a backend of its own, and the bench ends each job. So a slow machine changes neither
  * which calls meet in the store, nor how many jobs share a call.
  */
 import { type Backend, type Delivery, Queue } from 'millrace'
 import { POLL_MS } from '../../../src/engine/store/hints.ts'
-import type { Meter } from '../../support/quiet-service/meters.ts'
-import { elapse, timed } from '../../support/real-time.ts'
-import { gate, until } from '../../support/wait.ts'
+import { elapse, timed } from '../../../test/support/real-time.ts'
+import type { Meter } from '../../../test/support/servers/meters.ts'
+import { gate, until } from '../../../test/support/wait.ts'
 import type { Feature, Load } from './features.ts'
 
 /** The backends of a store, and the proxies in front of them. */
@@ -130,7 +130,7 @@ export class Rounds implements AsyncDisposable {
       if (retries || dies) throw Object.assign(new Error('the job has failed'), { waitMs })
       return result
     }
-    const retry = (_: number, error: { waitMs: number }) => error.waitMs
+    const retry = (_: number, error: unknown) => (error as { waitMs: number }).waitMs
     return queue.work(handle, { signal: this.#stop.signal, storeResult: result !== undefined, retry })
   }
 }

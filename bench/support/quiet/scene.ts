@@ -1,6 +1,6 @@
-/** One case of the test: a producer and two workers, which have a reason to wait. */
+/** One case of the bench: a producer and two workers, which have a reason to wait. */
 import { type Backend, BackendUnavailableError, Queue, type QueueOptions, RetryAfter } from 'millrace'
-import { gate, until } from '../../support/wait.ts'
+import { gate, until } from '../../../test/support/wait.ts'
 
 export const HOUR_MS = 3_600_000
 

@@ -1,6 +1,6 @@
 /** Proxies that record the requests and the connections of their clients, for each protocol. */
-import { RespExchange } from '../servers/resp-exchange.ts'
-import { startTcpProxy } from '../servers/tcp-proxy.ts'
+import { RespExchange } from './resp-exchange.ts'
+import { startTcpProxy } from './tcp-proxy.ts'
 
 export interface Meter {
   readonly port: number

@@ -18,7 +18,7 @@ const backlogOf = (length: number, payload: string) => async (queue: Queue<strin
   await scene.untilSeen(payload)
 }
 
-export const REASONS: Readonly<Record<string, Reason>> = {
+export const REASONS = {
   'an empty queue': { end: (queue) => queue.enqueue('last') },
   'a delay': {
     begin: (queue) => queue.enqueue('last', { id: 'last', delayMs: HOUR_MS }),
@@ -45,7 +45,7 @@ export const REASONS: Readonly<Record<string, Reason>> = {
     end: (queue, scene) => Promise.all([scene.hanging.open(), queue.enqueue('last', { key: 'k' })]),
   },
   'a cooldown': { begin: backlogOf(2, 'cools down') },
-}
+} satisfies Record<string, Reason>
 
 /** Only the ways with a policy for failures wait for an outage. The others use up their attempts. */
 export const OUTAGE: Reason = { begin: backlogOf(2, 'is refused') }

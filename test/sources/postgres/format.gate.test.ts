@@ -56,6 +56,17 @@ it('a role that cannot migrate works with the schema of 0.12.0, and goes on afte
   expect(await queue.receive()).toMatchObject({ payload: 'a' })
 })
 
+it('a role that cannot migrate cancels in a transaction, with the schema of 0.18.0', async () => {
+  const rig = new Rig(onTestFinished)
+  const url = await withOldSchema(rig, server, 'ad2718c6')
+  const [queue, session] = [rig.client(url), await rig.session(url)]
+  await queue.enqueue('a', { id: 'a' })
+  await session.query('BEGIN')
+  await queue.cancelWithin(session, 'a')
+  await session.query('COMMIT')
+  expect([await queue.outcome('a'), await revisionIn(rig)]).toEqual([{ state: 'cancelled' }, 14])
+})
+
 it('the migration from 0.15.0 raises the count of outcomes, except in a queue that has stored its own', async () => {
   const rig = new Rig(onTestFinished)
   await withOldSchema(rig, server, '786cab87')

@@ -38,13 +38,6 @@ it('searches all delayed messages once in a queue that has no index', async () =
   expect(await list()).toEqual({ ids: ['a'], hasSearched: false })
 })
 
-it('remembers a change by the last release when it deletes that session', async () => {
-  const { redis, queue } = await hiddenRetry()
-  const [, answers] = Object.entries(await redis.hgetallBuffer(STATE)).find(([field]) => field.startsWith('a:..'))
-  await redis.hset(STATE, 'a:.old', answers)
-  await expect.poll(() => queue.stats().then(() => redis.hexists(STATE, 'failedIndexedAt'))).toBe(0)
-})
-
 it('drops the entry of a retry that an earlier release has ended', async () => {
   const { redis, queue, list } = await hiddenRetry()
   const [member, dueAt] = await redis.zrangeBuffer(INDEX, 0, 0, 'WITHSCORES')

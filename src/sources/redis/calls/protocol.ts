@@ -18,5 +18,5 @@ export const IN_CLUSTER = '2'
 /** Stands for the name in the claim of a driver that receives no hints. */
 export const NOT_LISTENING = ''
 
-/** Begins the field with the answers of a session. A dot stands for each index of retries that it keeps: see `lua/lifecycle/retries.lua`. */
+/** Begins the field with the answers of a session. Up to 0.17.0 it had fewer dots: see `lua/store/format.lua`. */
 export const SESSION_PREFIX = 'a:..'

@@ -56,17 +56,13 @@ async function contentOf(admin: Redis, key: string): Promise<unknown> {
   const type = await admin.type(key)
   if (type === 'list') return (await admin.lrangeBuffer(key, 0, -1)).map(textOf)
   if (type === 'zset') return (await admin.zrangeBuffer(key, 0, '-1', 'WITHSCORES')).map(textOf)
-  const fields = Object.entries(await admin.hgetallBuffer(key)).filter(([name]) => name !== 'failedIndexedAt')
-  // A state ends with the time of the next tidying, which today's code brings forward to check the room for outcomes.
-  const isState = (name: string) => key.endsWith(':queue') && name === 'state'
-  return Object.fromEntries(
-    fields.map(([name, bytes]) => [name.replace('a:..', 'a:.'), textOf(isState(name) ? bytes.subarray(0, -8) : bytes)]),
-  )
+  // The last release knows no addition.
+  const fields = Object.entries(await admin.hgetallBuffer(key)).filter(([name]) => name !== 'additions')
+  return Object.fromEntries(fields.map(([name, bytes]) => [name, textOf(bytes)]))
 }
 
-/** Leaves out the index of ready retries, which the last release lacks, and the mark of a session that keeps that index. */
 async function dump(admin: Redis): Promise<object> {
-  const keys = (await admin.keys('*')).filter((key) => !key.endsWith(':failed'))
+  const keys = await admin.keys('*')
   return Object.fromEntries(await Promise.all(keys.map(async (key) => [key, await contentOf(admin, key)])))
 }
 

@@ -9,6 +9,7 @@ import {
   SAME_FORMAT,
   WITH_CLOSURES,
   WITH_DEADLINES,
+  WITH_DUE_RETRIES,
   WITH_GENERATIONS,
   WITH_KEY_LIMITS,
   WITH_LETTER_FORMATS,
@@ -108,6 +109,17 @@ async function writeRetrier(release: string, store: Store): Promise<void> {
   expect(await count('retrier')).toBeGreaterThan(0)
 }
 
+/** Lets 0.17.0 change a queue whose indexes 0.18.0 has built. Their sizes do not show it. */
+async function writeUnindexed(store: Store): Promise<void> {
+  const later = (id: string) => ['call', 'q', 'enqueue', id, { id, key: 'k', delayMs: CENTURY_MS }]
+  await write('ad2718c6', store, ['add', 'q', [['due']], { perKey: {} }], later('first'), ['listKey', 'q', 'k'])
+  const fails = [
+    ['hold', 'q'],
+    ['settle', 'requeue', { delayMs: 0 }],
+  ]
+  await write('c82831e8', store, ['call', 'q', 'cancel', 'first'], later('second'), ...fails)
+}
+
 /** Opens a store with the code of a release, in this process. */
 async function openWith(release: string, { url }: Store, kind: Kind) {
   // 0.2.0 has no workflows.
@@ -182,6 +194,10 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ...Object.fromEntries(
     WITH_DEADLINES.map((release) => [`${release}-deadlines`, (store) => write(release, store, ['fillDeadlines'])]),
   ),
+  ...Object.fromEntries(
+    WITH_DUE_RETRIES.map((release) => [`${release}-due-retries`, (store) => write(release, store, ['fillDueRetries'])]),
+  ),
+  'c82831e8-unindexed': writeUnindexed,
   leftovers: writeLeftovers,
   '3bc13bf-runs': (store) => write('3bc13bf', store, ['fillShop']),
   async 'both-formats'(store, kind) {
@@ -198,16 +214,16 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   },
 }
 
-const NAMES = Object.keys(WRITERS).filter((name) => !name.endsWith('-retrier'))
+const NAMES = Object.keys(WRITERS).filter((name) => !/-(retrier|unindexed)$/.test(name))
 /** 57a0385 refused an old SQLite file, etcd has no workflows and got cursors with 9bc5c828, and PostgreSQL came with 55cebfad. */
 const POSSIBLE: Record<Kind, string[]> = {
   sqlite: NAMES.filter((name) => name !== 'both-formats'),
-  redis: NAMES,
+  redis: [...NAMES, 'c82831e8-unindexed'],
   etcd: [
     ...NAMES.filter((name) => !/-(runs|turns|again|imports|outages|rates)$/.test(name)),
     ...WITH_KEY_LIMITS.map((release) => `${release}-imports`),
   ],
-  postgres: Object.keys(WRITERS).filter((name) =>
+  postgres: [...NAMES, ...WITH_RETRIER.map((release) => `${release}-retrier`)].filter((name) =>
     [...WITH_CLOSURES, 'leftovers'].some((each) => name.startsWith(each)),
   ),
 }

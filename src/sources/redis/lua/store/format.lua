@@ -1,7 +1,18 @@
 -- Checks the format of a queue, and applies the additions to it. `docs/formats.md` says what an addition may do.
 
+-- A release before 0.18.0 has kept neither `:failed` nor `:deferred`, and the fields of its sessions lack the second dot.
+-- The next listing builds these indexes again.
+local function void_old_indexes(queue)
+  KeyListing.forget_index(queue)
+  local cursor, fields = '0', nil
+  repeat
+    cursor, fields = unpack(call('HSCAN', queue[QUEUE_KEY], cursor, 'MATCH', 'a:?[^.]*', 'COUNT', MAX_PER_OPERATION))
+    if fields[1] then return call('HDEL', queue[QUEUE_KEY], 'failedIndexedAt') end
+  until cursor == '0'
+end
+
 -- Each addition is a function of the queue. Append only: a queue stores how many of them it has.
-local ADDITIONS = {}
+local ADDITIONS = { void_old_indexes }
 
 -- Format 1 had other keys. Its hash `:q` says 1 until an upgrade begins. A client passes that key last, until it has opened
 -- the queue.

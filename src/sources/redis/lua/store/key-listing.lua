@@ -5,7 +5,6 @@
 --
 --   hasDeferred    each move keeps the index up to date
 --   deferredFrom   a build runs, and has come to this entry of `:delayed`
---   deferredAt     when the last build began. A later change by 0.17.0, which does not keep the index, deletes the field
 
 local function index_of(queue) return QueueStore.key_for(queue, 'deferred') end
 
@@ -20,15 +19,12 @@ end
 
 function KeyListing.forget_index(queue)
   call('UNLINK', index_of(queue))
-  call('HDEL', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom', 'deferredAt')
+  call('HDEL', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom')
   if queue.keyIndex then queue.keyIndex.hasDeferred = nil end
 end
 
--- The count also notices an eviction, and a sweep of 0.17.0, which leaves no trace of its session.
-local function is_complete(queue)
-  Retries.check_sessions(queue)
-  return call('HGET', queue[QUEUE_KEY], 'deferredAt') and call('ZCARD', index_of(queue)) == call('ZCARD', queue[DELAYED_KEY])
-end
+-- The server may have evicted the index.
+local function is_complete(queue) return call('ZCARD', index_of(queue)) == call('ZCARD', queue[DELAYED_KEY]) end
 
 -- Adds a page of the delayed messages to the index. Returns whether that was the last. Lua reads a message only with its payload.
 local function build_page(queue, after)
@@ -47,13 +43,13 @@ local function build_page(queue, after)
   return not last
 end
 
--- Returns whether the index can serve the page. Only a first page checks it, or a listing beside 0.17.0 would build it for each page.
-local function prepare_index(queue, isFirstPage)
+-- Returns whether the index can serve the page.
+local function prepare_index(queue)
   local from = call('HGET', queue[QUEUE_KEY], 'deferredFrom')
   if from then return build_page(queue, cmsgpack.unpack(from)) end
-  if KeyIndex.of(queue).hasDeferred and (not isFirstPage or is_complete(queue)) then return true end
+  if KeyIndex.of(queue).hasDeferred and is_complete(queue) then return true end
   call('UNLINK', index_of(queue))
-  call('HSET', queue[QUEUE_KEY], 'hasDeferred', 1, 'deferredAt', now)
+  call('HSET', queue[QUEUE_KEY], 'hasDeferred', 1)
   KeyIndex.of(queue).hasDeferred = true
   return build_page(queue, {})
 end
@@ -64,7 +60,7 @@ function KeyListing.list_of_key(queue, args)
   if not QueueStore.has(queue, HAS_KEY_QUEUES) or set == DELAYED_KEY and QueueStore.has(queue, IS_EPHEMERAL) then
     return { state = 'unindexed' }
   end
-  if set == DELAYED_KEY and not prepare_index(queue, not after) then return { state = 'indexing' } end
+  if set == DELAYED_KEY and not prepare_index(queue) then return { state = 'indexing' } end
 
   local keyIndex, prefix, entries = KeyIndex.of(queue), Gate.prefix_of(args.key), {}
   local index, memberAt, last = index_of(queue), 1, '(' .. prefix .. '\255\255\255'

@@ -1,5 +1,5 @@
 /**
- * Leaves a routed letter with each mark of its format, on any release from dfe95eff on. `stores/codecs.gate.test.ts` continues from there.
+ * Leaves a routed letter with each mark of its format, on any release from dfe95eff on. `stores/codecs.ts` continues from there.
  * Stored letters need these codecs, so never change one.
  */
 

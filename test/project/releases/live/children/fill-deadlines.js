@@ -1,6 +1,6 @@
 /**
  * Leaves retries, a named default, a long integer, a slot and requests that name their run, on any release from c82831e8 on.
- * `stores/deadlines.gate.test.ts` goes on from there. Stored runs replay these functions, so never change one.
+ * `stores/deadlines.ts` goes on from there. Stored runs replay these functions, so never change one.
  */
 import { reach, until } from './fill-shop.js'
 import { CENTURY_MS } from './shop.js'

@@ -1,6 +1,6 @@
 /**
  * Leaves routed letters, a receipt, and a queue with both ageing and keys, on any release from a66dfeb3 on.
- * `stores/letters.gate.test.ts` goes on from there.
+ * `stores/letters.ts` goes on from there.
  */
 import { CENTURY_MS } from './shop.js'
 

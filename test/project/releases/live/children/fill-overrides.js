@@ -1,6 +1,6 @@
 /**
  * Leaves settings that an operator has changed, the counts behind the buttons and a large result, on any release from c01d74d9 on.
- * `stores/overrides.gate.test.ts` goes on from there.
+ * `stores/overrides.ts` goes on from there.
  */
 import { CENTURY_MS } from './shop.js'
 

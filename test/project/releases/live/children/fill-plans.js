@@ -1,6 +1,6 @@
 /**
  * Leaves limits of single keys, a paused workflow and runs in an outage, on any release from 9bc5c828 on.
- * `stores/plans.gate.test.ts` goes on from there.
+ * `stores/plans.ts` goes on from there.
  */
 import { refuse } from './fill-outages.js'
 import { until } from './fill-shop.js'

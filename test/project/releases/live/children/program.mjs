@@ -10,6 +10,7 @@ import { fillAgain } from './fill-again.js'
 import { fillBank } from './fill-bank.js'
 import { fillCodecs } from './fill-codecs.js'
 import { fillDeadlines, fillInstances } from './fill-deadlines.js'
+import { fillCancels, fillDueRetries } from './fill-due-retries.js'
 import { fillImports } from './fill-imports.js'
 import { fillLetters } from './fill-letters.js'
 import { fillMarks } from './fill-marks.js'
@@ -213,6 +214,18 @@ const tasks = {
     await fillDeadlines(millrace, await load('http/index.js'), backend)
     if (kind !== 'etcd') await fillInstances(millrace, await load('workflow/index.js'), backend)
   },
+
+  async fillDueRetries() {
+    if (kind === 'postgres') {
+      const client = new (await import('pg')).Client(url)
+      await client.connect()
+      await fillCancels(millrace, await load('workflow/index.js'), connect(), client)
+    }
+    await fillDueRetries(millrace, backend)
+  },
+
+  /** Lists a key, which builds an index on Redis. */
+  listKey: (name, key) => Array.fromAsync(queue(name).peek({ key, state: 'delayed' }), ({ id }) => id),
 
   async fillPlans() {
     await fillPlans(millrace, backend)

@@ -1,20 +1,14 @@
 /** The limits of keys, the pause and the runs that a release has left in `live/children/fill-plans.js` still hold. */
 import { Queue } from 'millrace'
 import { Workflow } from 'millrace/workflow'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { DriverClient } from '../../../support/driver-client.ts'
 import { all } from '../../../support/releases/stores/expectations.ts'
-import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
-import { WITH_KEY_LIMITS } from '../../../support/releases/versions.ts'
-import { ignoreStalls } from '../../../support/steady-clock.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
 import { PLANS, serveOrders } from '../live/children/fill-plans.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-describe.each(WITH_KEY_LIMITS)('in a store of %s', (release) => {
-  it.each([...WORKFLOW_KINDS, 'etcd'])('on %s, each key keeps its limits, its starts and its pause', async (kind) => {
+export function testPlans(written: Written, kind: Kind, release: string): void {
+  it('each key keeps its limits, its starts and its pause', async () => {
     const backend = (await written(`${release}-plans`, kind)).backend()
     const entries = await all(new Queue('plans', { backend }).listKeyLimits())
     expect(Object.fromEntries(entries.map(({ key, limits }) => [key, limits]))).toEqual(PLANS)
@@ -22,7 +16,9 @@ describe.each(WITH_KEY_LIMITS)('in a store of %s', (release) => {
     expect(claims.map(({ key }) => key).sort()).toEqual(['gold', 'gold', 'gold', 'plain', 'trial'])
   })
 
-  it.each(WORKFLOW_KINDS)('on %s, a step and an undo in an outage go on after a resume', async (kind) => {
+  if (kind === 'etcd') return
+
+  it('a step and an undo in an outage go on after a resume', async () => {
     const orders = new Workflow('orders', { backend: (await written(`${release}-plans`, kind)).backend() })
     expect(await orders.isPaused()).toBe(true)
     expect((await all(orders.list({ outage: true }))).map(({ id }) => id).sort()).toEqual(['refunds', 'ships'])
@@ -34,4 +30,4 @@ describe.each(WITH_KEY_LIMITS)('in a store of %s', (release) => {
     expect(calls.sort()).toEqual(['refund', 'ship'])
     await stop()
   })
-})
+}

@@ -1,22 +1,14 @@
 /** What a release has left in `live/children/fill-deadlines.js`. */
 import { Queue } from 'millrace'
 import * as library from 'millrace/workflow'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.ts'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
-import { runStoresOf, WITH_DEADLINES } from '../../../support/releases/versions.ts'
-import { ignoreStalls } from '../../../support/steady-clock.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
 import { LONG_ERROR, LONG_INTEGER, NAMES_ITS_DEFAULT, openInvoices } from '../live/children/fill-deadlines.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-const STORES = WITH_DEADLINES.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
-
-const backendOf = async (kind, release) => (await written(`${release}-deadlines`, kind)).backend()
-
-describe.each(STORES)('queues on %s, after %s', (kind, release) => {
-  const open = async (name, options = {}) => new Queue(name, { backend: await backendOf(kind, release), ...options })
+export function testDeadlines(written: Written, kind: Kind, release: string): void {
+  const backendOf = async () => (await written(`${release}-deadlines`, kind)).backend()
+  const open = async (name, options = {}) => new Queue(name, { backend: await backendOf(), ...options })
 
   it('a retry has each of its errors, although the store has a repeated one only once', async () => {
     const queue = await open('retries')
@@ -39,17 +31,17 @@ describe.each(STORES)('queues on %s, after %s', (kind, release) => {
   it('a long integer from outside stays a string', async () => {
     expect(await (await open('foreign')).tryTake()).toBe(LONG_INTEGER)
   })
-})
 
-describe.each(runStoresOf(WITH_DEADLINES))('runs and schedules on %s, after %s', (kind, release) => {
+  if (kind === 'etcd') return
+
   it('the message of a slot is retried until the next slot', async () => {
-    const slots = new Queue('slots', { backend: await backendOf(kind, release) })
+    const slots = new Queue('slots', { backend: await backendOf() })
     const [{ id }] = await all(slots.peek())
     expect((await slots.get(id)).retries).toMatchObject({ rule: 'nextSlot' })
   })
 
   it('a value, a cancel and a delete reach the runs that they name', async () => {
-    const { invoices, work } = openInvoices(library, await backendOf(kind, release))
+    const { invoices, work } = openInvoices(library, await backendOf())
     expect(await invoices.status('deleting')).toMatchObject({ isDeletePending: true })
     onTestFinished(work())
     expect(await invoices.outcome('approved')).toEqual({ state: 'done', result: 'yes' })
@@ -58,7 +50,7 @@ describe.each(runStoresOf(WITH_DEADLINES))('runs and schedules on %s, after %s',
   })
 
   it('a run with a failed undo is listed', async () => {
-    const { invoices } = openInvoices(library, await backendOf(kind, release))
+    const { invoices } = openInvoices(library, await backendOf())
     expect(await all(invoices.list({ undoFailed: true }))).toMatchObject([{ id: 'undo-failed' }])
   })
-})
+}

@@ -1,19 +1,11 @@
 /** The routed letters, the receipt and the aged keys that a release has left in `live/children/fill-letters.js`. */
 import { Queue } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { drainPayloads } from '../../../../conformance/steps.ts'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
-import { WITH_RECEIPTS } from '../../../support/releases/versions.ts'
-import { ignoreStalls } from '../../../support/steady-clock.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
 import { OWN } from '../live/children/fill-letters.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-
-const STORES = WITH_RECEIPTS.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
-
-describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
+export function testLetters(written: Written, kind: Kind, release: string): void {
   async function open(name: string) {
     const store = await written(`${release}-letters`, kind)
     const backend = store.backend()
@@ -41,4 +33,4 @@ describe.each(STORES)('on %s, in a store of %s', (kind, release) => {
     const { home } = await open('aged-keys')
     expect(await drainPayloads(home)).toEqual(['b3', 'a4', 'b4', 'a5'])
   })
-})
+}

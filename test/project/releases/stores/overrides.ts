@@ -1,18 +1,11 @@
 /** What a release has left in `live/children/fill-overrides.js`. On PostgreSQL, 0.16.0 has obeyed the code instead of the operator. */
 import { Queue } from 'millrace'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { all, workOff } from '../../../support/releases/stores/expectations.ts'
-import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
-import { WITH_OVERRIDES } from '../../../support/releases/versions.ts'
-import { ignoreStalls } from '../../../support/steady-clock.ts'
+import type { Kind, Written } from '../../../support/releases/stores/stores.ts'
 import { LARGE_RESULT, OVERRIDDEN } from '../live/children/fill-overrides.js'
 
-ignoreStalls()
-
-const { written } = await startStores({ withPostgres: true })
-const STORES = WITH_OVERRIDES.flatMap((release) => [...KINDS, 'postgres'].map((kind) => [kind, release]))
-
-describe.each(STORES)('on %s, after %s', (kind, release) => {
+export function testOverrides(written: Written, kind: Kind, release: string): void {
   /** Restarts the code, which declares what it has always declared. */
   async function restarted(name: string) {
     const backend = (await written(`${release}-overrides`, kind)).backend()
@@ -51,4 +44,4 @@ describe.each(STORES)('on %s, after %s', (kind, release) => {
     expect(await all(queue.retries)).toMatchObject([{ id: 'waits' }])
     expect(await queue.outcome('large')).toEqual({ state: 'done', result: LARGE_RESULT })
   })
-})
+}

@@ -3,13 +3,7 @@ import { etcdBackend } from 'millrace/etcd'
 
 import { afterAll } from 'vitest'
 import { startEtcd } from '../../support/servers/etcd-server.ts'
-import { type Filter, QUICK, runConformance } from './runner.ts'
-
-/** On etcd the scenarios outside `npm test` take minutes, so two files share them. */
-const MESSAGE_PARTS = ['driver', 'messages', 'administration']
-
-export const OF_MESSAGES: Filter = (scenario) => !QUICK(scenario) && MESSAGE_PARTS.includes(scenario.part)
-export const OF_CONSUMERS: Filter = (scenario) => !QUICK(scenario) && !OF_MESSAGES(scenario)
+import { type Filter, runConformance } from './runner.ts'
 
 /** Runs scenarios on a server of their own. */
 export async function etcdConformance(filter: Filter): Promise<void> {

@@ -1,4 +1,5 @@
 import { QUICK } from './runner.ts'
-import { sqliteConformance } from './sqlite.ts'
+import { onBetterSqlite, onNodeSqlite } from './sqlite.ts'
 
-sqliteConformance(QUICK)
+onBetterSqlite(QUICK)
+onNodeSqlite(QUICK)

@@ -11,9 +11,11 @@ import { type Filter, runConformance } from './runner.ts'
 
 type Sqlite = new (path: string, options?: object) => SqliteDatabase
 
-/** Runs scenarios with better-sqlite3, if its binary loads, and with `node:sqlite`. */
-export function sqliteConformance(filter: Filter): void {
+export function onBetterSqlite(filter: Filter): void {
   if (loads(Database)) suite('sqlite', Database, filter)
+}
+
+export function onNodeSqlite(filter: Filter): void {
   suite('sqlite (node:sqlite)', DatabaseSync as Sqlite, filter)
 }
 

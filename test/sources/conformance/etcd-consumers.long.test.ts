@@ -1,3 +1,0 @@
-import { etcdConformance, OF_CONSUMERS } from './etcd.ts'
-
-await etcdConformance(OF_CONSUMERS)

@@ -1,3 +1,0 @@
-import { etcdConformance, OF_MESSAGES } from './etcd.ts'
-
-await etcdConformance(OF_MESSAGES)

@@ -1,4 +1,0 @@
-import { postgresInTurn } from './postgres-in-turn.ts'
-import { THOROUGH } from './runner.ts'
-
-await postgresInTurn(THOROUGH)

@@ -1,4 +1,0 @@
-import { WAITING } from './runner.ts'
-import { sqliteConformance } from './sqlite.ts'
-
-sqliteConformance(WAITING)

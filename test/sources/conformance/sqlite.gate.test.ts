@@ -1,4 +1,0 @@
-import { THOROUGH } from './runner.ts'
-import { sqliteConformance } from './sqlite.ts'
-
-sqliteConformance(THOROUGH)

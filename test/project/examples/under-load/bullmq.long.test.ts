@@ -11,7 +11,17 @@ import { until } from '../../../support/wait.ts'
 import { Application, type Changes, PRINTED_JOBS, fromBullMq as page } from './application.real-time.ts'
 import { streamEvents } from './events.real-time.ts'
 import { evaluate, replaced, Samples } from './samples.ts'
-import { DATE, DEAD, FAILING, ROWS, runAsServices, type Service, SUCCEEDING, sorted } from './service.real-time.ts'
+import {
+  DATE,
+  DEAD,
+  FAILING,
+  ROWS,
+  rowAt,
+  runAsServices,
+  type Service,
+  SUCCEEDING,
+  sorted,
+} from './service.real-time.ts'
 
 ignoreStalls()
 const server = await startRedis({ appendOnly: true })
@@ -59,7 +69,7 @@ async function listing(service: Service): Promise<void> {
     await app.jobs.enqueue({ kind: 'pdf', ...job })
     stored.push(job.row)
   })
-  while (service.calls.length < 450) {
+  while (service.calls.length < rowAt(22)) {
     checking = check()
     await checking
   }
@@ -113,8 +123,8 @@ async function move(service: Service): Promise<void> {
   await oldQueue.addBulk(ROWS.map((row) => ({ name: 'pdf', data: { row, at: DATE } })))
   const getJob = oldQueue.getJob.bind(oldQueue)
   oldQueue.getJob = async (id: string) => {
-    if (Number(id) > 600) await service.outage.allAreReady.promise
-    if (Number(id) > 1_000) await service.outage.hasBegun.promise
+    if (Number(id) > rowAt(30)) await service.outage.allAreReady.promise
+    if (Number(id) > rowAt(50)) await service.outage.hasBegun.promise
     return getJob(id)
   }
   const app = await start(service)

@@ -53,7 +53,7 @@ export async function streamEvents(app: Application, sample: string): Promise<vo
     inScope,
   )
 
-  // A busy web server gets no turn for a while: here, until 500 jobs have published 15,000 events.
+  // A busy web server gets no turn for a while: here, until a quarter of the jobs have published their events.
   await group.pause()
   const resume = () => group.resume()
   const resuming = service.ready.then(resume, resume)

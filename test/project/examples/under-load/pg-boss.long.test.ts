@@ -70,9 +70,9 @@ async function subscriber(service: Service): Promise<void> {
   service.expectCalls(25)
 }
 
-/** No two rows are the same job, so each must run. A key has every hundredth row. */
+/** No two rows are the same job, so each must run. A key has every fiftieth row. */
 const byId = (options?: object) => (row: number) => ({ id: `job-${row}`, ...options })
-const byKey = (row: number) => ({ key: `tenant-${row % 100}` })
+const byKey = (row: number) => ({ key: `tenant-${row % 50}` })
 
 runAsServices(server, {
   'the program runs each job once, and a failing job three times': withPgBossDefaults(),

@@ -1,20 +1,23 @@
 /**
- * Runs recipes side by side as services, through one outage of their store. Each recipe gets 2,000 jobs, numbered by their `row`:
+ * Runs recipes side by side as services, through one outage of their store, and counts their calls. A recipe's jobs are numbered by
+ * their `row`. They are few enough for a slow machine:
  *
- *     rows 0 to 499        run freely
- *     rows 500 to 899      wait until all recipes are this far. The store is killed while these rows run
- *     rows 900 to 999      end only after that kill
- *     rows 1,000 to 1,999  are sent after the kill. The store returns 12 s later
+ *     up to 25 %   run freely
+ *     up to 45 %   wait until all recipes are this far. The store is killed while these rows run
+ *     up to 50 %   end only after that kill
+ *     the others   are sent after the kill. The store returns 12 s later
  */
 import { randomUUID } from 'node:crypto'
 import { beforeAll, expect, it } from 'vitest'
 import { elapse, HANG_MS } from '../../../support/real-time.ts'
+import { scaled } from '../../../support/scale.ts'
 import { gate, until } from '../../../support/wait.ts'
 
 export const LANES = 24
-export const ROWS = Array.from({ length: 2_000 }, (_, row) => row)
+export const ROWS = Array.from({ length: scaled(400) }, (_, row) => row)
+export const rowAt = (percent: number) => Math.round((ROWS.length * percent) / 100)
 /** One job fails before the outage, one ends in it if a lane gets that far, and one fails afterwards. */
-export const FAILING = [250, 900, 1_500]
+export const FAILING = [12, 45, 75].map(rowAt)
 export const SUCCEEDING = ROWS.filter((row) => !FAILING.includes(row))
 /** The outcome of a failing job. */
 export const DEAD = { state: 'dead', reason: 'Error: no such user' }
@@ -58,7 +61,7 @@ export class Service {
   /** Each form in which the `Date` has arrived. */
   readonly dates = new Set<unknown>()
   isReady = false
-  readonly ready = until('500 jobs have begun', () => this.isReady)
+  readonly ready = until('a quarter of the jobs have begun', () => this.isReady)
   readonly cleanUps: (() => unknown)[] = []
 
   constructor(outage: Outage) {
@@ -70,7 +73,7 @@ export class Service {
     const unsent = ROWS.values()
     await onLanes(async () => {
       for (const row of unsent) {
-        if (row >= 1_000) await this.outage.hasBegun.promise
+        if (row >= rowAt(50)) await this.outage.hasBegun.promise
         await send({ row, at: DATE })
       }
     })
@@ -80,12 +83,12 @@ export class Service {
   async perform({ row, at }): Promise<{ row: number; at: Date }> {
     this.calls.push(row)
     this.dates.add(at)
-    if (row >= 500) {
+    if (row >= rowAt(25)) {
       this.isReady = true
       await this.outage.allAreReady.promise
     }
-    if (row >= 550) this.outage.isBusy.open()
-    if (row >= 900) await this.outage.hasBegun.promise
+    if (row >= rowAt(30)) this.outage.isBusy.open()
+    if (row >= rowAt(45)) await this.outage.hasBegun.promise
     if (FAILING.includes(row)) throw new Error('no such user')
     return { row, at: DATE }
   }

@@ -7,8 +7,7 @@ import { playBadRows, refusing, SHAPES } from './plays.ts'
 
 const WORKERS = Object.keys(SHAPES).flatMap((shape) => [1_000, 100, 10].map((size) => ({ shape, size })))
 
-// The first one is in the gate.
-describe.each(WORKERS.slice(1))('a batch of $size $shape', testGoals)
+describe.each(WORKERS)('a batch of $size $shape', testGoals)
 
 it('a worker keeps up with 30 rows a second, of which one in a hundred is bad', () =>
   marbles(

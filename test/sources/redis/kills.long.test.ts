@@ -1,4 +1,4 @@
-/** Workers in separate processes. `test/features/store-outages/kills.gate.test.ts` lets them die. */
+/** Workers in separate processes. `test/features/store-outages/kills.long.test.ts` lets them die. */
 import { describe, expect, it } from 'vitest'
 import { bundled } from '../../support/bundled.ts'
 import { Child } from '../../support/child.ts'

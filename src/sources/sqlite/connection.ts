@@ -13,9 +13,11 @@ import {
   type SqliteDatabase,
   Statements,
 } from './database.ts'
+import { fileAt } from './file/descriptors.ts'
 import { DiskReserve } from './file/disk-reserve.ts'
 import { CHECKPOINT_BYTES, copyLog, LogLimit } from './file/log-limit.ts'
-import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.ts'
+import { checkNoDeletedIndex, OpenFiles } from './file/open-files.ts'
+import { SecondCopy } from './file/second-copy.ts'
 import { markAsHeld, refuseSecondPackage } from './file/second-package.ts'
 import { hasWalResetBug } from './file/wal-reset-bug.ts'
 import { checkVersion, prepareTables, usableVersionOf } from './schema.ts'
@@ -57,6 +59,7 @@ export class Connection {
   readonly target: Target
   readonly durability: Durability
   readonly warn: Warn
+  readonly secondCopy: SecondCopy
   /** Absent before the first transaction, and for a database in memory. */
   reserve: DiskReserve | undefined
   #statements: Statements | undefined
@@ -71,6 +74,7 @@ export class Connection {
     this.target = target
     this.durability = durability
     this.warn = warn
+    this.secondCopy = new SecondCopy(target.path)
   }
 
   /** `undefined` while the database is closed, or is in memory. */
@@ -84,6 +88,17 @@ export class Connection {
     return this.#statements
   }
 
+  /** Begins a transaction with the write lock. Throws as for a locked file while it has to wait. */
+  begin(): Statements {
+    // To empty the log takes the write lock too.
+    this.#closeIfRefused(() => this.secondCopy.checkIfDue())
+    this.#limitLog()
+    const statements = this.open()
+    statements.of('BEGIN IMMEDIATE').run()
+    this.#closeIfRefused(() => this.secondCopy.checkLocks('backend'))
+    return statements
+  }
+
   /** Reads the database without creating or upgrading it. `undefined` if there is no file. Throws the error of SQLite. */
   read<T>(work: (database: SqliteDatabase) => T): T | undefined {
     const { target } = this
@@ -91,12 +106,13 @@ export class Connection {
     const own = this.#statements?.database ?? target.shared
     if (!own && !fileAt(target.path)) return undefined
     checkNoDeletedIndex(target.path)
-    using _mark = own ? undefined : this.#markFile()
-    const database = own ?? target.open()
+    if (own) return work(own)
+    using _mark = this.#markFile()
+    const database = target.open()
     try {
       return work(database)
     } finally {
-      if (!own) database.close()
+      this.#closeDatabase(database)
     }
   }
 
@@ -115,8 +131,11 @@ export class Connection {
       // A plain close after an unnoticed loss could damage the file.
       this.checkFiles()
     } catch {}
-    if (!this.target.shared) this.#statements?.database.close()
-    this.#forget()
+    try {
+      if (this.#statements && !this.target.shared) this.#closeDatabase(this.#statements.database)
+    } finally {
+      this.#forget()
+    }
   }
 
   /** Throws if the file or its log is no longer at its path. The next request opens the file that is there by then. */
@@ -134,19 +153,33 @@ export class Connection {
     throw loss
   }
 
+  /** Gives the space of the log back to the disk, if the file can take its pages. A large write that has failed leaves a long log. */
+  emptyLog(): void {
+    if (this.#statements && this.#files) copyLog(this.#statements)
+  }
+
   /** Empties the log if it is too long. Throws as for a locked file while the next transaction has to wait for that. */
-  limitLog(): void {
+  #limitLog(): void {
     const files = this.#files
     if (!files || !this.#logLimit.isPassedBy(files.logBytes)) return
     // Another process may have emptied the log meanwhile.
     this.checkFiles()
     if (!this.#logLimit.isPassedBy(files.logBytes) || this.#logLimit.shorten(this.open(), files.logBytes)) return
-    throw Object.assign(new Error('another connection needs the log'), { code: 'SQLITE_BUSY' })
+    throw busy('another connection needs the log')
   }
 
-  /** Gives the space of the log back to the disk, if the file can take its pages. A large write that has failed leaves a long log. */
-  emptyLog(): void {
-    if (this.#statements && this.#files) copyLog(this.#statements)
+  #closeIfRefused(check: () => void): void {
+    try {
+      if (this.#files) check()
+    } catch (error) {
+      this.close()
+      throw error
+    }
+  }
+
+  #closeDatabase(database: SqliteDatabase): void {
+    this.secondCopy.close(database, () => this.target.open(true))
+    this.secondCopy.forget()
   }
 
   #open(): SqliteDatabase {
@@ -160,17 +193,19 @@ export class Connection {
     checkNoDeletedIndex(target.path)
     using untilOpen = new DisposableStack()
     untilOpen.use(this.#markFile())
+    if (this.secondCopy.hasTransactionWithoutLog()) throw busy('a transaction keeps the file from getting a log')
     const database = target.open()
     try {
       // Check the tables first, because the next statement changes the file.
       usableVersionOf(database)
       const files = isInMemory(target) ? undefined : this.#useLog(database)
+      this.secondCopy.check()
       prepareTables(database)
       this.#files = files
       this.#mark = untilOpen.move()
       return database
     } catch (error) {
-      database.close()
+      this.#closeDatabase(database)
       throw error
     }
   }
@@ -178,11 +213,13 @@ export class Connection {
   /** Call it before the file is opened. */
   #markFile(): Disposable | undefined {
     const { target } = this
+    this.secondCopy.checkEarlier()
     if (target.mayMeetBuiltIn) refuseSecondPackage(target.path)
     return target.packageName === BUILT_IN || isInMemory(target) ? undefined : markAsHeld(target.path)
   }
 
   #forget(): void {
+    this.secondCopy.forget()
     this.#mark?.[Symbol.dispose]()
     this.#statements = this.#files = this.#mark = undefined
   }
@@ -202,4 +239,8 @@ export class Connection {
     }
     return new OpenFiles(database, target.path)
   }
+}
+
+function busy(reason: string): Error {
+  return Object.assign(new Error(reason), { code: 'SQLITE_BUSY' })
 }

@@ -12,7 +12,7 @@
  *   copying.ts          reads a queue for `millrace copy`
  *   path.ts             reads the caller's path or URL
  *   connection.ts       opens the file
- *   file/               notices a lost file or log, and keeps the log short
+ *   file/               notices a lost file or log or a second copy of SQLite, and keeps the log short
  *   database.ts         hides the differences between better-sqlite3 and `node:sqlite`
  */
 import type { Backend } from '../../contract/driver/driver.ts'
@@ -62,7 +62,7 @@ export interface SqliteBackendOptions {
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
  * - `BackendError` if the file or its log was deleted or replaced. The next request opens the file that is now at the path, or
  *   creates an empty one. Reopen your own connections too, because requests reject while one holds the old `-shm` file.
- * - `BackendError` if you pass a path, better-sqlite3 is installed, and your program has opened the file and loaded `node:sqlite`
+ * - `BackendError` while a second copy of SQLite has the file open in this process, such as libsql or an ORM's own better-sqlite3
  * - `BackendUnavailableError` if the file stays locked
  * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
  *

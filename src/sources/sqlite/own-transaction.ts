@@ -22,7 +22,8 @@ import {
   Statements,
 } from './database.ts'
 import { asBackendError } from './errors.ts'
-import { checkNoDeletedIndex, fileAt, OpenFiles } from './file/open-files.ts'
+import { fileAt } from './file/descriptors.ts'
+import { checkNoDeletedIndex, OpenFiles } from './file/open-files.ts'
 import { prepareTables } from './schema.ts'
 import { Transaction } from './transaction.ts'
 
@@ -37,10 +38,17 @@ const files = new WeakMap<object, OpenFiles>()
 
 /** The requests that one queue takes inside a transaction of the caller. */
 export function ownTransactionOf(queue: string, backend: Connection): OwnTransaction {
-  const { target } = backend
+  const { target, secondCopy } = backend
   const checked = new WeakSet<object>()
   const run = <T>(connection: object, operation: Operation<T>, options?: Needs): T =>
-    onDatabase(connection, (database) => inSavepoint(database, () => perform(database, queue, operation)), options)
+    onDatabase(connection, (database) => inSavepoint(database, () => performAlone(database, operation)), options)
+  function performAlone<T>(database: SqliteDatabase, operation: Operation<T>): T {
+    secondCopy.checkIfDue()
+    const value = perform(database, queue, operation)
+    // Only after a write is the caller's transaction sure to have the lock.
+    secondCopy.checkLocks('caller')
+    return value
+  }
   function onDatabase<T>(
     connection: object,
     work: (database: SqliteDatabase) => T,

@@ -23,6 +23,7 @@
  *   rxjs.release.test.ts       the earlier versions of RxJS
  *   frameworks/                the applications of examples/, the manual's recipes and the guide's tests, in the real frameworks
  *   orms/orms.release.test.ts  the manual's transactions, in the real ORMs
+ *   orms/sqlite.release.test.ts the clients that bring their own SQLite
  */
 
 import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'

@@ -1,11 +1,10 @@
-/** better-sqlite3 and `node:sqlite` ignore each other's locks within one process. */
+/** better-sqlite3 and `node:sqlite` ignore each other's locks within one process. This program loads only `node:sqlite`. */
 import { once } from 'node:events'
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { Worker } from 'node:worker_threads'
-import Database from 'better-sqlite3'
 import { BackendError, Queue } from 'millrace'
 import { sqliteBackend } from 'millrace/sqlite'
 import { expect, it, onTestFinished } from 'vitest'
@@ -56,14 +55,6 @@ it('takes the path beside node:sqlite on another file, after its close, and for 
   using _other = new DatabaseSync(newPath())
   new DatabaseSync(path).close()
   await queueIn(path).enqueue('a')
-  expect(await queueIn(path).take()).toBe('a')
-})
-
-it('takes the path beside a backend that has got a connection of better-sqlite3', async () => {
-  const path = newPath()
-  const db = new Database(path)
-  onTestFinished(() => void db.close())
-  await queueIn(db).enqueue('a')
   expect(await queueIn(path).take()).toBe('a')
 })
 

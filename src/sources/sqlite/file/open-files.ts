@@ -6,11 +6,12 @@
  * POSIX locks on it. The next process that closes the database then takes itself for the last one, and deletes the log.
  */
 
-import { fstatSync, lstatSync, readdirSync, rmSync, type Stats, statSync } from 'node:fs'
+import { lstatSync, rmSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { BackendError } from '../../../contract/errors/errors.ts'
 import { pathOf, prepare, rollBack, type SqliteDatabase } from '../database.ts'
 import { passing } from '../errors.ts'
+import { descriptorsOf, fileAt, identityOf, MAY_MISS } from './descriptors.ts'
 import { FolderStamp } from './folder-stamp.ts'
 
 const BACKUP_ADVICE = 'Copying the open files with fs can cause this: make backups with VACUUM INTO'
@@ -115,30 +116,6 @@ export function checkNoDeletedIndex(path: string): void {
   const index = deletedIndexes.get(file)
   if (index && descriptorsOf(index, { isDeleted: true }).length > 0) throw staleConnection(path)
   deletedIndexes.delete(file)
-}
-
-const MAY_MISS = { throwIfNoEntry: false } as const
-
-/** Identifies the file that is at a path now. */
-export function fileAt(path: string): string | undefined {
-  return path === ':memory:' ? undefined : identityOf(statSync(path, MAY_MISS))
-}
-
-function identityOf(file: Stats | undefined): string | undefined {
-  return file && `${file.dev}:${file.ino}`
-}
-
-/** The descriptors that this process has of a file. Windows has no `/dev/fd`, but it deletes no open file either. */
-export function descriptorsOf(identity: string | undefined, { isDeleted = false } = {}): number[] {
-  return (statSync('/dev/fd', MAY_MISS) ? readdirSync('/dev/fd') : []).map(Number).filter((descriptor) => {
-    try {
-      const file = fstatSync(descriptor)
-      return (file.nlink === 0) === isDeleted && identityOf(file) === identity
-    } catch {
-      // The listing had a descriptor of its own.
-      return false
-    }
-  })
 }
 
 function pragma(database: SqliteDatabase, name: string): unknown {

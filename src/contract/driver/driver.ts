@@ -142,9 +142,9 @@ export interface OwnTransaction {
   together?<T>(connection: object, work: () => T): T
 }
 
-/** A transaction that the caller has begun on its own connection to a SQL server: a client of `pg`, or the adapter of an ORM. */
+/** A transaction that the caller has begun on its own connection to a SQL server: a client of `pg`, a manager of TypeORM, or an adapter. */
 export interface SqlTransaction {
-  /** Runs one statement, in which `$1` stands for the first value. */
+  /** Runs one statement, in which `$1` stands for the first value. On PostgreSQL, it may also resolve to the rows themselves. */
   query(text: string, values: string[]): PromiseLike<{ readonly rows: readonly unknown[] }>
 }
 

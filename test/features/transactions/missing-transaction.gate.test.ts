@@ -6,14 +6,18 @@ import { startRig } from './rig.ts'
 
 const { server, open, connect, begin } = await startRig()
 
-describe.each(['a client', 'an adapter', 'a pool'])('through %s', (kind) => {
+describe.each(['a client', 'an adapter', 'an adapter that answers with rows', 'a pool'])('through %s', (kind) => {
   it.each(['enqueueWithin', 'ackWithin'])(
     '%s refuses only outside a transaction, and writes nothing',
     async (method) => {
       const queue = open()
       const [client, pool] = [await begin(), new pg.Pool({ connectionString: server.url })]
       onTestFinished(() => pool.end())
-      const tx = kind === 'an adapter' ? { query: client.query.bind(client) } : client
+      const adapters = {
+        'an adapter': { query: client.query.bind(client) },
+        'an adapter that answers with rows': { query: async (text, values) => (await client.query(text, values)).rows },
+      }
+      const tx = adapters[kind] ?? client
       await queue.enqueueAll([1, 2, 3].map((payload) => ({ payload })))
       const [first, second, third] = [await queue.receive(), await queue.receive(), await queue.receive()]
       const call = (via, delivery) => (method === 'ackWithin' ? delivery.ackWithin(via) : queue.enqueueWithin(via, 4))
@@ -28,6 +32,20 @@ describe.each(['a client', 'an adapter', 'a pool'])('through %s', (kind) => {
       await expectStats(queue, method === 'ackWithin' ? { ready: 1, ackedTotal: 2 } : { ready: 3, ackedTotal: 0 })
     },
   )
+})
+
+it.each([
+  ['nothing', () => undefined],
+  ['the rows beside the result, as Sequelize does', (result) => [result.rows, result]],
+])('refuses a client that answers with %s, and writes nothing', async (_, answerOf) => {
+  const [queue, client] = [open(), await begin()]
+  const query = async (text, values) => answerOf(await client.query(text, values))
+  await expect(queue.enqueueWithin({ query }, 1)).rejects.toMatchObject({
+    name: 'InvalidOptionError',
+    message: expect.stringContaining('SqlTransaction'),
+  })
+  await client.query('COMMIT')
+  await expectStats(queue, { enqueuedTotal: 0 })
 })
 
 it('an adapter needs a second statement only if its transaction has not written yet', async () => {

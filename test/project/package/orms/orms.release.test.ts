@@ -30,6 +30,7 @@ const RECIPES = {
   'knex.js': `${blocks['knex.js']}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
   'kysely.js': blocks['kysely.js'],
   'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(blocks['kysely.js'], 'dialect:', `${PLUGINS}, dialect:`)}`,
+  'typeorm.js': blocks['typeorm.js'],
   'prisma.js': blocks['prisma.js'],
   // A slow machine could miss Prisma's own limits of 2 s and 5 s.
   'prisma7.js': changed(
@@ -45,6 +46,7 @@ const OUTSIDE = {
   drizzle: 'fromDrizzle(db, sql)',
   knex: 'fromKnex(db)',
   kysely: 'fromKysely(db)',
+  typeorm: 'db.manager',
   prisma: 'fromPrisma(db)',
   prisma7: 'fromPrisma(prisma)',
 }

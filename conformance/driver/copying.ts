@@ -68,6 +68,7 @@ function keepsEveryField(bench: Bench): Promise<void> {
     ...{ ttlMs: 60_000, whenExpired: 'dead-letter', attempt: 3, deliveryCount: 4, returns: 1, errors: ['one', 'two'] },
     ...{ log: [{ at: LONG_AGO, attempt: 1, text: 'begun' }], cursor: Buffer.from('{"page":2}') },
     ...(bench.features.outageMarks && { outage: { since: LONG_AGO, calls: 9, delivery: 3, expiresAt: FAR_AHEAD } }),
+    ...(bench.features.retryMarks && { retryMark: { since: LONG_AGO, delivery: 3, after: 'failure', attempts: 4 } }),
   }
   const messages = [
     exported('claimed', { ...tried, ...CLAIMED, claim: { isAtMostOnce: true, isCancelRequested: true } }),

@@ -8,9 +8,9 @@ import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { ExportedMessage } from '../contract/driver/driver.ts'
 import { followedId, isRequest } from '../contract/reserved/names.ts'
-import { freesId, TTL_RAN_OUT } from '../contract/settings/expiry.ts'
+import { causeOf } from '../contract/reserved/reasons.ts'
 import { shellWord } from '../contract/text/safe-text.ts'
-import { expiryOf, FOLLOW_UP_DUE_AT, LOST_LEASE, NEVER } from '../sources/lifecycle/message.ts'
+import { expiryOf, FOLLOW_UP_DUE_AT, NEVER } from '../sources/lifecycle/message.ts'
 import type { Side } from './side.ts'
 
 /** Redis spreads the messages of one millisecond over the next ones, and a store's time is known only up to a round trip. */
@@ -170,7 +170,7 @@ function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolea
 
 /** Each side finds by itself that a lease or a time to live is over, and so at another instant. */
 function isByTime({ reason, attempts }: NonNullable<ExportedMessage['death']>): boolean {
-  return attempts === 0 || reason.startsWith(TTL_RAN_OUT) || freesId(reason) || LOST_LEASE.test(reason)
+  return attempts === 0 || causeOf(reason) !== undefined
 }
 
 /** Time moves a message only to a later stage. */

@@ -14,7 +14,7 @@ import type {
 } from '../contract/driver/driver.ts'
 import { BackendUnavailableError } from '../contract/errors/errors.ts'
 import type { Upkeep } from '../contract/runtime/clock.ts'
-import { endOf } from '../engine/claim/commands.ts'
+import { settledAs } from '../engine/claim/commands.ts'
 import type { MemoryBackend } from '../sources/memory/backend.ts'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.ts'
 import { type CallTiming, type Latencies, timingOf } from './latency.ts'
@@ -101,7 +101,7 @@ export class ClaimRecord {
     if (this.#live.get(command.id)?.token !== command.token) return
     this.#end(command.id)
     // A move to another backend reaches the store as an ack.
-    const end = endOf(state, command)
+    const end = settledAs(state, command)
     if (end === 'acked') this.acks.next(command.id)
     else if (end === 'dead-lettered') this.dead.next(command.id)
     else if (command.kind === 'release') this.released.next(command.id)

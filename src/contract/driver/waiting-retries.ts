@@ -1,14 +1,12 @@
 /**
  * The messages that wait for a retry, as drivers list and change them.
  */
+import { isCrash } from '../reserved/reasons.ts'
 import type { Page, QueueStats } from './listings.ts'
 
 /** A retry waits in one of these states. A listing has them in this order, so it misses none that becomes due meanwhile. */
 export const RETRY_STATES = ['delayed', 'ready'] as const
 export type RetryState = (typeof RETRY_STATES)[number]
-
-/** How the stored reason of an attempt begins if its worker has crashed. */
-export const CRASH_REASONS = ['the lease ended on attempt ', 'the lease lapsed on attempt ', 'a lease ended, and ']
 
 interface Tried {
   readonly state: string
@@ -22,10 +20,10 @@ interface Tried {
  * A retry is a message that has failed and waits, until it runs again or an operator steps in. So it stays one when its delay is over.
  * The victim of a crash is ready at once, and has not failed by itself.
  */
-export function waitsForRetry({ state, attempt, lastError = '', promotedAttempt }: Tried): boolean {
+export function waitsForRetry({ state, attempt, lastError, promotedAttempt }: Tried): boolean {
   if (attempt === 1) return false
   if (state !== 'ready') return state === 'delayed'
-  return promotedAttempt !== attempt && !CRASH_REASONS.some((start) => lastError.startsWith(start))
+  return promotedAttempt !== attempt && !isCrash(lastError)
 }
 
 /** Whether the counts of a queue allow a retry. If not, a poll need not ask the store. */

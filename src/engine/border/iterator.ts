@@ -2,7 +2,6 @@ import { isAbortError } from 'abort-controller-x'
 import { PipelineError, UnsettledError } from '../../contract/errors/errors.ts'
 import { DONE, type Reader, type Result, stopAndRelease } from '../async/reader.ts'
 import { YoungSet } from '../async/young-set.ts'
-import { noteHoldUp } from '../claim/attempts.ts'
 import { type Deliveries, type DeliveryHandle, deliveriesOf, tryDeliverAll } from '../delivery/delivery.ts'
 import { releaseNewestFirst } from '../source/inbox.ts'
 import type { Scope } from '../source/scope.ts'
@@ -67,7 +66,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   async return(reason?: unknown): Promise<Result<T>> {
     if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
     this.#leave()
-    for (const { held } of this.#inFlight) noteHoldUp(held)
+    for (const { root } of this.#inFlight) root.holdsUp = true
     // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
     await Promise.all([...this.#inFlight].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
@@ -116,7 +115,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     const unsettled = [...this.#inFlight].filter(({ settled }) => !settled)
     const blamed = this.#blamed
     const culprit = blamed ? unsettled.find((each) => blamed.deliveries.includes(each)) : errorOf && unsettled[0]
-    if (culprit) noteHoldUp(culprit.held)
+    if (culprit) culprit.root.holdsUp = true
     const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
     this.#leave()
     // A stop would release the message before its policies have decided.

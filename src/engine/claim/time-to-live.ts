@@ -1,5 +1,5 @@
 /**
- * The time to live of a claimed message under `outlastOutages`. It runs while the message waits, and stands still while the message works.
+ * The time to live of a claimed message that may wait for its service. It runs while the message waits, and stands still while the message works.
  *
  * Say an import with a `ttlMs` of a minute gets a 503 after 75 s. It may then still wait for that whole minute. The store cannot tell work
  * from a wait in a lane, so the worker measures the work, and sends `workMs` when the message goes back.

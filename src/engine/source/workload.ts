@@ -5,6 +5,7 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
+import type { RetryMark } from '../../contract/driver/stored-outages.ts'
 import type { CancelledError } from '../../contract/errors/errors.ts'
 import { YoungSet } from '../async/young-set.ts'
 import type { SettledWork } from '../claim/settled-work.ts'
@@ -33,6 +34,10 @@ export class Workload {
   readonly cooldowns = new ConsumerCooldowns(this.#claims)
   /** Takes a further throttle at any time. So a feature that rarely limits claims costs nothing until then. */
   claimant: Claimant | undefined
+  /** Absent until a message has failed whose store keeps no marks: see `claim/limits.ts`. */
+  retryMarks: Map<string, RetryMark> | undefined
+  /** When a message with a worker's limits was last acked, by the store's clock. */
+  ackedAt = Number.NEGATIVE_INFINITY
   #phase: Phase = 'open'
   #live = 0
   #handlers = 0

@@ -2,16 +2,18 @@
  * The calls of a `filter`, or of a `mapPayload` without options. They take the path of all calls, `engine/step/work.ts`. But they have no
  * lanes, may be sync, and leave an ordinary failure to the policies downstream.
  */
+
 import { isolate } from '../../contract/runtime/background.ts'
 import { isThenable } from '../async/thenable.ts'
 import { PartClaim } from '../claim/part-claim.ts'
 import type { AnyDelivery, Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 import { decide } from '../delivery/failure/decide.ts'
+import { laneMsLeft } from '../delivery/failure/ends.ts'
 import { joinPolicies, type Policies } from '../delivery/failure/policies.ts'
-import type { Settle } from '../delivery/failure/settle.ts'
+import { fail, type Settle } from '../delivery/failure/settle.ts'
 import { giveUpOrderIfOvertaken } from '../recovery/cooldowns/followers.ts'
 import { keepingOrder, OrderedCooldowns } from '../recovery/cooldowns/ordered-cooldowns.ts'
-import { meetRefusal, sendBack } from '../recovery/cooldowns/refusal.ts'
+import { meetRefusal, releaseOf, sendBack } from '../recovery/cooldowns/refusal.ts'
 import type { RefusedCall } from '../recovery/cooldowns/rules.ts'
 import { StepCooldowns } from '../recovery/cooldowns/step-cooldowns.ts'
 import { lanesOf } from '../source/demand.ts'
@@ -155,7 +157,7 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     const mayStay = held.isHeld && !held.abortReason
     this.watch.end(this.deliveries, { error })
     const refusal = meetRefusal([delivery], error, { step })
-    if (refusal) return this.#onRefusal(refusal, mayStay)
+    if (refusal) return this.#onRefusal(error, refusal, mayStay)
     const judged = withPolicies(delivery, step.policiesBehind)
     if (!mayStay || !judged.policies.outages?.symptomOf(judged, error)) return failed(delivery, error)
     return decide(judged, error, undefined, step).then(
@@ -163,11 +165,14 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     )
   }
 
-  #onRefusal(met: RefusedCall, mayStay: boolean): Changed<R> {
+  #onRefusal(error: unknown, met: RefusedCall, mayStay: boolean): Changed<R> {
     if (!this.step.cooldowns.stage) giveUpOrderIfOvertaken(this.delivery.root)
     const refusal = keepingOrder(met, this.step.cooldowns)
     const repeat = mayStay && this.recovery.tryStay(this.deliveries, refusal, met.inPlace)
-    return repeat ? this.attempt(this.deliveries, 1, repeat) : sendBack(this.delivery.held, refusal)
+    if (repeat) return this.attempt(this.deliveries, 1, repeat)
+    if (refusal.limitMs <= Math.max(0, laneMsLeft(this.delivery.root))) return sendBack(this.delivery.held, refusal)
+    const end: Settle = (delivery) => fail(delivery, error, releaseOf(delivery, refusal))
+    return this.settle(this.deliveries, end).then(() => undefined)
   }
 }
 

@@ -60,8 +60,8 @@ describe('a message with a ttlMs', () => {
   ])('uses up none of that time in its handler, under %s', (_, work) =>
     inVirtualTime(async (helpers) => {
       const { queue } = await numbers(helpers, 1, TTL)
-      await work(queue, buggy(helpers, HOUR, 2 * MINUTE), { ...quiet, signal: stopAt(LATE_MS) })
-      expect(await queue.get('0')).toMatchObject({ state: 'dead', attempts: 10 })
+      await work(queue, buggy(helpers, HOUR, 2 * MINUTE), { ...quiet, signal: stopAt(LATE_MS + 5 * MINUTE) })
+      expect(await queue.get('0')).toMatchObject({ state: 'dead', attempts: 11 })
     }),
   )
 

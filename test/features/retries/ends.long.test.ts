@@ -114,7 +114,7 @@ const LETTERS = {
     worker: { retry: { forMs: 0 } },
     async before(world) {
       await world.jobs.enqueue('tea', { id: 'a' })
-      await claimElsewhere(world, failAtOnce)
+      await claimElsewhere(world, { ...failAtOnce, retryMark: { since: 0, delivery: 1, after: 'failure' } })
     },
     reason: 'Error: jammed',
   },
@@ -219,30 +219,6 @@ describe.each(['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const)('on %s
     const { jobs } = open({ ttlMs: 1 })
     await expect(jobs.request('tea', { timeoutMs: 50 })).rejects.toThrow()
     expect((await jobs.stats()).dead).toBe(0)
-  })
-
-  it('a message keeps the instant at which it was first due through retries, postponements and an outage', async () => {
-    const { jobs, backend } = open()
-    await jobs.enqueue('tea', { id: 'a', delayMs: 20 })
-    const driver = backend.open('jobs', { async close() {} })
-    let seq = 0
-    const token = () => ({ session: 'test', seq: ++seq, floor: seq })
-    const wait = { countAttempt: false, isWait: true }
-    const outage = { ...wait, outage: { ms: 0, calls: 1 } }
-    const ages: number[] = []
-    for (const end of [{}, { countAttempt: false }, wait, outage, outage, {}, {}]) {
-      await until('it is due', async () => (await jobs.stats()).ready === 1)
-      const [claim] = (await driver.claim({ token: token(), max: 1, leaseMs: HOUR_MS, take: false, consumer: 'x' }))
-        .claims
-      ages.push(claim.readyAt - claim.enqueuedAt)
-      await driver.settle(
-        [{ ...failAtOnce, delayMs: 10, keepsAge: true, ...end, id: 'a', token: claim.token }],
-        token(),
-      )
-    }
-    await driver.close()
-    expect(ages[0]).toBeGreaterThanOrEqual(20)
-    expect(new Set(ages).size).toBe(1)
   })
 
   it('the store makes the dead letter if the worker that should make it dies too', async () => {

@@ -1,5 +1,6 @@
 /** A message says how many attempts it has left, or until when, and which rule decides that. */
-import { Queue } from 'millrace'
+import { consume, Queue } from 'millrace'
+import { dashboard } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { Schedules } from 'millrace/workflow'
@@ -65,3 +66,30 @@ it.each([
     { maxFrames: 3 * HOUR },
   ),
 )
+
+it.each([
+  [{ attempts: 3 }, { rule: 'attempts', attemptsLeft: 1 }, /^It has 1 attempt left: its worker/],
+  [{ attempts: () => 3 }, { rule: 'attempts', attemptsLeft: 1 }, /^It has 1 attempt left: its worker/],
+  [
+    { attempts: 3, forMs: HOUR },
+    { rule: 'forMs', attemptsLeft: 1, deadlineAt: expect.any(Number) },
+    /^It is retried until its worker's forMs ends \(in 60 min\), and has 1 attempt left at most/,
+  ],
+])('under %o, the handler, get(), the advice and the dashboard agree', async (limits, retries, note) => {
+  const backend = memoryBackend()
+  await using queue = new Queue('q', { backend, ttlMs: 2 * HOUR })
+  await using ops = dashboard({ backend, authorize: () => true })
+  await queue.enqueue('a', { id: 'a' })
+  const flags: boolean[] = []
+  const fail = ({ isLastAttempt }) => Promise.reject(new Error(`call ${flags.push(isLastAttempt)}`))
+  const retry = { ...limits, delayMs: (attempt) => (attempt - 1) * MINUTE }
+  const work = () => consume(queue.source({ until: 'empty' }), fail, { ...quiet, retry })
+  await work()
+  const why = await adviseOnMessage(backend, 'q', 'a')
+  const shown = await ops.fetch(new Request('http://localhost/queues/q/message?id=a')).then((answer) => answer.json())
+  expect((await queue.get('a'))?.retries).toEqual(retries)
+  expect(why.advice.notes).toContainEqual(expect.stringMatching(note))
+  expect(shown.advice.notes).toContainEqual(expect.stringMatching(note))
+  await queue.retry('a').then(work)
+  expect(flags).toEqual([false, false, true])
+})

@@ -131,7 +131,7 @@ describe('attempts', () => {
 describe('forMs', () => {
   const retry = { forMs: 10 * MINUTE }
 
-  it.each([0, 30 * MINUTE])('retries until shortly before its end, from when a delay of %i ms is over', (delayMs) =>
+  it.each([0, 30 * MINUTE])('retries until shortly before its end, also after a delay of %i ms', (delayMs) =>
     play(async (helpers) => {
       const [{ queue }, handler] = [await numbers(helpers, 0), failing()]
       await queue.enqueue(0, { id: 'a', delayMs })
@@ -162,7 +162,7 @@ describe('forMs', () => {
 
   it.each([
     ['a failure', () => failing(MINUTE)],
-    ['an outage', () => downUntil(MINUTE)],
+    ['a 500', () => downUntil(MINUTE, FAILURES['answers 500'])],
   ])('lets no retry run after %s and a long pause, but a requeue gets the time again', (_, handlerOf) =>
     play(async (helpers) => {
       const { queue } = await numbers(helpers, 1)
@@ -172,7 +172,7 @@ describe('forMs', () => {
       await wait(MINUTE)
       expect(await queue.get('0')).toMatchObject({
         state: 'dead',
-        reason: expect.stringMatching(/jammed|fetch failed/),
+        reason: expect.stringMatching(/jammed|Request failed/),
       })
       await working
       await queue.deadLetters.requeue('0')

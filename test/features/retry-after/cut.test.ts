@@ -26,7 +26,7 @@ describe('a cut', () => {
     expect([refused.every((each) => cut.leavesOut(each)), cut.leavesOut(other)]).toEqual([true, isLeftOut])
   })
 
-  const resting = (restMs: number) => ({ kind: 'release', delivered: true, restMs })
+  const resting = (restMs: number) => ({ kind: 'release', delivered: true, isRefused: true, restMs })
 
   it.each([
     [[undefined], RELEASE],

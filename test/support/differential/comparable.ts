@@ -4,7 +4,7 @@ import { MillraceError } from 'millrace'
 /** In the order of a message's life. */
 const INSTANTS = ['enqueuedAt', 'claimedAt', 'dueAt', 'deadAt', 'leaseExpiresAt']
 /** Each backend has its own. */
-const OWN = new Set([...INSTANTS, 'token', 'fence', 'leaseMs', 'nextDueMs', 'until', 'endedAt', 'readyAt'])
+const OWN = new Set([...INSTANTS, 'token', 'fence', 'leaseMs', 'nextDueMs', 'until', 'endedAt'])
 /** These depend on the time, so only their presence must be equal. */
 const TIMED = new Set(['ms', 'ttlLeftMs', 'expiresAt', 'outageSince', 'since', 'probeAt'])
 

@@ -16,6 +16,8 @@ export interface Protocol {
   readonly down?: readonly Pattern[]
   /** The service or the message is at fault. */
   readonly unclear?: readonly Pattern[]
+  /** As `unclear`, but the service has throttled the call, which so has had no effect. */
+  readonly later?: readonly Pattern[]
   /** A server has rejected this very call. Its text may quote the payload, so that text does not count. */
   readonly rejected?: readonly Pattern[]
   /** For clients that give an error no code, and for wrappers that keep only its text. */
@@ -56,9 +58,12 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
   HTTP: {
     down: [{ code: /^503$/ }],
     unclear: [
-      { code: /^(408|429|5\d\d)$/ },
+      { code: /^(408|5\d\d)$/ },
       // The body has ended before its length.
       { code: /^(UND_ERR_RES|ERR_HTTP)_CONTENT_LENGTH_MISMATCH$/ },
+    ],
+    later: [
+      { code: /^429$/ },
       // AWS throttles with the status 400, GitHub with 403, and Slack's client drops its 429.
       { code: /Throttl(ed|ing)|ThroughputExceeded|_rate_limited_error$/ },
       { code: /^403$/, message: /rate limit/ },
@@ -94,7 +99,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
   gRPC: {
     // UNAVAILABLE also ends a call whose connection has dropped, and the payload may have crashed that server.
     down: [{ message: /^14 UNAVAILABLE: (No connection established|Name resolution failed|no healthy upstream)/ }],
-    unclear: [{ message: /^(4 DEADLINE_EXCEEDED|8 RESOURCE_EXHAUSTED|13 INTERNAL|14 UNAVAILABLE):/ }],
+    unclear: [{ message: /^(4 DEADLINE_EXCEEDED|13 INTERNAL|14 UNAVAILABLE):/ }],
+    later: [{ message: /^8 RESOURCE_EXHAUSTED:/ }],
     rejected: [
       { message: /^(3 INVALID_ARGUMENT|5 NOT_FOUND|6 ALREADY_EXISTS|9 FAILED_PRECONDITION|11 OUT_OF_RANGE):/ },
     ],

@@ -16,13 +16,18 @@ const CODE_FIELDS = ['name', 'code', 'originalCode', 'codeName', 'errorLabels', 
 export function symptomOf(error: unknown, payload?: unknown): Symptom | undefined {
   const errors = errorsIn(error, payload).map((fields) => new Evidence(fields, payload))
   if (errors.some((each) => each.fits('down'))) return 'down'
-  if (errors.some((each) => each.fits('unclear'))) return 'unclear'
+  if (errors.some((each) => each.fits('unclear') || each.fits('later'))) return 'unclear'
   // The wrappers of a rejection repeat its text, or add the values of the query.
   const credible = errors.slice(errors.findLastIndex((each) => each.fits('rejected')) + 1)
   if (credible.some((each) => each.says('downTexts'))) return 'down'
   if (credible.some((each) => each.says('unclearTexts'))) return 'unclear'
   const innermost = credible.at(-1)
   return innermost?.says('bareTexts') && !innermost.describesCause ? 'unclear' : undefined
+}
+
+/** Whether an unclear error is that of a throttled call, which has had no effect. */
+export function saysLater(error: unknown, payload?: unknown): boolean {
+  return errorsIn(error, payload).some((fields) => new Evidence(fields, payload).fits('later'))
 }
 
 /** Compares one error, without its inner errors, with a column of the table. */
@@ -38,7 +43,7 @@ class Evidence {
     this.#codes = [...CODE_FIELDS.flatMap((field) => error[field]), statusOfAws].filter(isScalar).map(String)
   }
 
-  fits(column: 'down' | 'unclear' | 'rejected'): boolean {
+  fits(column: 'down' | 'unclear' | 'later' | 'rejected'): boolean {
     const fits = (pattern: Pattern): boolean => Object.entries(pattern).every((entry) => this.#matches(...entry))
     return TABLE.some((protocol) => protocol[column]?.some(fits))
   }

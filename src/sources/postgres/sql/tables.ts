@@ -5,8 +5,8 @@
  * queue says where the first live entry can be.
  */
 
-import { CRASH_REASONS } from '../../../contract/driver/waiting-retries.ts'
 import { WORKFLOW } from '../../../contract/reserved/names.ts'
+import { CRASH_REASONS } from '../../../contract/reserved/reasons.ts'
 
 /** The counters of the lifecycle that a quick call adds to, in groups that usually change together. */
 export const COUNTER_GROUPS = [

@@ -1,7 +1,7 @@
 /**
  * The statements that read the messages of each state in their order.
  */
-import { CRASH_REASONS } from '../../../contract/driver/waiting-retries.ts'
+import { CRASH_REASONS } from '../../../contract/reserved/reasons.ts'
 import type { Listed } from '../../lifecycle/order.ts'
 import { READ_ANY, READ_RECORD, READ_WAITING } from './row.ts'
 

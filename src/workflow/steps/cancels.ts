@@ -1,0 +1,50 @@
+/**
+ * Cancels the messages of steps, the newest first. The oldest are at work, and a lane that one of them frees would take a waiting one.
+ *
+ * These calls cannot travel in the ack. So they follow from the stored record, and a repeat does no harm.
+ */
+import { reportOf } from '../../engine/claim/report.ts'
+import type { Activation } from '../activation/activation.ts'
+import { BATCH_SIZE } from '../records.ts'
+import { cancelMessage, isCancelledByPerson } from '../stored/record.ts'
+import { mustCancel, STOPPED, type Step } from '../stored/step.ts'
+import { SOON_MS, type Unreported, unreported } from './checks.ts'
+import { saveCursor } from './cursors.ts'
+
+/** Only the oldest open messages of a batch are likely at work, and each cursor costs a call. */
+const MAX_SAVED_CURSORS = 100
+
+/** Cancels one batch of each step that is being stopped. */
+export async function cancelMessages(activation: Activation): Promise<void> {
+  const stopping = activation.openSteps.filter(mustCancel)
+  await Promise.all(stopping.map((step) => cancelBatch(activation, step)))
+  if (stopping.length > 0) activation.setTimer('check', SOON_MS)
+}
+
+async function cancelBatch(activation: Activation, step: Step): Promise<void> {
+  const { sent, stopped = 0, checked = 0, listed = 0, stoppedFrom: to = sent } = step
+  const oldest = Math.max(stopped, checked)
+  const isLast = to - BATCH_SIZE <= Math.max(oldest, listed)
+  const from = isLast ? oldest : to - BATCH_SIZE
+  if (isLast) activation.editor.stopStep(step, sent)
+  else activation.editor.setStoppedFrom(step, from)
+  const open = await unreported(activation, step, from, to)
+
+  if (step.kind === 'workflow') {
+    const by = isCancelledByPerson(activation.record) ? 'person' : 'run'
+    for (const { id } of open.toReversed()) activation.carry({ queue: step.queue, message: cancelMessage(id, by) })
+    return
+  }
+  const older = open.slice(0, MAX_SAVED_CURSORS)
+  await cancelAll(activation, step, open.slice(MAX_SAVED_CURSORS))
+  await Promise.all(older.map(({ index, id }) => saveCursor(activation, step, index, id)))
+  await cancelAll(activation, step, older)
+}
+
+async function cancelAll(activation: Activation, step: Step, messages: readonly Unreported[]): Promise<void> {
+  const cancel = ({ id }: Unreported) => activation.callQueueOf(step, (driver, token) => driver.cancel(id, token))
+  const replies = (await Promise.all(messages.toReversed().map(cancel))).reverse()
+  // A claimed message may still end well. Otherwise it ends without a report, and a check finds that.
+  for (const [at, { reportId }] of messages.entries())
+    if (replies[at] === 'cancelled') activation.carry(reportOf(reportId, STOPPED))
+}

@@ -7,6 +7,7 @@
 import type { Records } from '../records.ts'
 import { Ids, type RunRecord, series } from '../stored/record.ts'
 import type { PartCache } from './part-cache.ts'
+import { endedInputsOf, MIN_PROGRESS_MS } from './progress.ts'
 import { readRecordWith } from './read-record.ts'
 
 /** The delay between two polls is this share of the quiet time, within the bounds below. */
@@ -27,6 +28,8 @@ export interface Poll {
   readonly answeredAt: number
   /** When a poll has last found a new part. */
   readonly changedAt: number
+  /** When a poll has last found that a map has gone on. */
+  readonly progressAt: number
   readonly nextPollAt: number
 }
 
@@ -97,10 +100,20 @@ export class WatchedRun {
       for (const [at, text] of texts.entries()) this.cache.add(keyOf(record, from + at), text)
       nextPart = Math.max(nextPart, from + texts.length)
     }
+    this.#last = this.#answer(record, nextPart, last)
+    return this.#last
+  }
+
+  #answer(record: RunRecord | undefined, nextPart: number, last: Poll | undefined): Poll {
     const now = this.records.queue.clock.now()
     const changedAt = last?.nextPart === nextPart ? last.changedAt : now
-    this.#last = { record, nextPart, answeredAt: now, changedAt, nextPollAt: now + this.#delayAfter(now - changedAt) }
-    return this.#last
+    const isSame = last && endedInputsOf(last.record?.steps ?? []) === endedInputsOf(record?.steps ?? [])
+    const progressAt = isSame ? last.progressAt : now
+    const delayMs = Math.min(
+      this.#delayAfter(now - changedAt),
+      Math.max(MIN_PROGRESS_MS, this.#delayAfter(now - progressAt)),
+    )
+    return { record, nextPart, answeredAt: now, changedAt, progressAt, nextPollAt: now + delayMs }
   }
 
   #delayAfter(quietMs: number): number {

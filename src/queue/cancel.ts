@@ -3,6 +3,7 @@
  */
 import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver/driver.ts'
 import { requireVerb } from '../contract/driver/whole-driver.ts'
+import { InvalidOptionError } from '../contract/errors/errors.ts'
 import { checkOptions } from '../contract/validation/check-options.ts'
 import * as rules from '../contract/validation/known-options.ts'
 import { changesIn, changesWithin } from '../engine/delivery/own-transaction.ts'
@@ -20,8 +21,14 @@ export interface CancelOptions {
   readonly expect?: ExpectedState | undefined
 }
 
+const NO_KEY =
+  'takes the id of one message, and no key, because handlers that enqueue would outrun it. To stop many jobs as one, send them ' +
+  'with run.map, and call workflow.cancel(id). To delete the waiting messages of a key, call purge({ key })'
+
 /** Checks the arguments of the method `what`. */
 export function cancelOf(what: string, id: string, options: CancelOptions | undefined): Cancel {
+  if (Object.hasOwn(Object(id), 'key') && !Object.hasOwn(Object(id), 'id'))
+    throw new InvalidOptionError('id', id, 'a string', `${what} ${NO_KEY}`)
   rules.name(id, 'id')
   const expect = checkOptions(options, what, rules.retryOptions)?.expect
   return expect ? { id, expect: { state: expect.state, at: expect.at } } : { id }

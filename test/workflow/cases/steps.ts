@@ -125,6 +125,19 @@ export const steps: Record<string, Case> = {
     expect(result).toEqual(range(10))
   },
 
+  async 'a bounded map has the key of its run, keeps its bound, and stops at a cancel'({ task, flow }) {
+    const idle = task<string, null>()
+    // Each input fills a batch of its own.
+    const order = flow((run) => run.mapSettled('m', idle, Array(300).fill('x'.repeat(5_000)), { concurrency: 3 }))
+    await order.start(null, { id: 'r', key: 'anna' })
+    for (const _ of range(5)) await (await idle.receive())?.ack()
+    await until(async () => (await order.status('r'))?.steps[0]?.sent === 8)
+    expect(await Array.fromAsync(idle.peek(), ({ key }) => key)).toEqual(['anna', 'anna', 'anna'])
+    await order.cancel('r')
+    expect((await order.outcome('r')).state).toBe('cancelled')
+    expect(await idle.stats()).toMatchObject({ enqueuedTotal: 8, ready: 0 })
+  },
+
   async 'a race keeps its winner in each replay'({ hanging, noting, play }) {
     const [hang, note] = [hanging(), noting()]
     const { result } = await play(

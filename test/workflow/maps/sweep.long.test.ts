@@ -1,6 +1,5 @@
 import { crashSweep } from 'millrace/testing'
 import { expect, it } from 'vitest'
-import { fakes } from '../../testing/crash-sweep/shop.ts'
 
 const TEXTS = ['a', 'b', 'c']
 
@@ -13,7 +12,7 @@ it.each([
   async (map, kind) => {
     const states = new Set<string>()
     await crashSweep({
-      fakes,
+      fakes: ({ effect }) => ({ mail: (text: string, key: string) => effect(`mail ${text}`, { key }) }),
       workflow(shop, { task, child }) {
         const mail =
           kind === 'messages'

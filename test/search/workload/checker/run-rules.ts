@@ -76,8 +76,8 @@ export const RUN_RULES: Rules = {
     for (const { id, events } of ledger.notes('run-ended')) {
       const early = ledger.notes('watched').find(({ run }) => run === id)?.events ?? []
       const late = sinceRestart(events)
-      const shared = early.filter(({ number }) => number >= (late[0]?.number ?? 0))
-      const areRising = [early, events].every((each) => rises(each.map(({ number }) => number)))
+      const shared = storedOf(early).filter(({ number }) => number >= (late[0]?.number ?? 0))
+      const areRising = [early, events].every((each) => rises(storedOf(each).map(({ number }) => number)))
       if (!areRising || !beginsWith(late, shared) || late.at(-1)?.type !== 'run-ended') yield `run ${id}`
     }
   },
@@ -117,7 +117,12 @@ function wordFor(event: RunEvent): unknown {
 
 /** The events before a restart may be deleted. */
 function sinceRestart(events: readonly RunEvent[]): readonly RunEvent[] {
-  return events.slice(events.findLastIndex(({ type }) => type === 'run-restarted') + 1)
+  return storedOf(events.slice(events.findLastIndex(({ type }) => type === 'run-restarted') + 1))
+}
+
+/** The progress of a map depends on when a watcher looks. */
+function storedOf(events: readonly RunEvent[]): RunEvent[] {
+  return events.filter(({ type }) => type !== 'progress')
 }
 
 function beginsWith<T>(whole: readonly T[], start: readonly T[]): boolean {

@@ -52,7 +52,8 @@ async function play(actor: Actor, { double, flow }: Queues, run: Run, script: Sc
   const closure = (name: ClosureName) => closureOf(actor, run.id, name, [...trail])
   const inline = (name: ClosureName) => run.do(name, closure(name), PATIENT).then(keep)
   const message = async () => keep(assertEqual(await run.step('message', double, 21), 42))
-  const map = async (first: number) => keep(assertEqual(await run.map('map', double, [first, 2]), [2 * first, 4]))
+  const map = async (first: number, concurrency?: number) =>
+    keep(assertEqual(await run.map('map', double, [first, 2], { concurrency }), [2 * first, 4]))
   const acts: Record<Act, (rest: readonly Act[]) => unknown> = {
     async chain() {
       for (let left = 3; left > 0; left--) await inline('quick')
@@ -62,7 +63,7 @@ async function play(actor: Actor, { double, flow }: Queues, run: Run, script: Sc
     race: () => Promise.race([inline('slow'), run.sleep('limit', 60).then(() => keep('late'))]),
     flaky: () => inline('flaky'),
     fragile: () => inline('fragile'),
-    map: () => map(1),
+    map: () => map(1, 1),
     fragileMap: () => map(FRAGILE),
     child: () => run.step('child', flow, { acts: ['fragile'], trail: [] }).then(keep),
     async sleep() {

@@ -1,6 +1,6 @@
 /** The timeline of a run in Chromium. */
 import { Outage, RetryAfter } from 'millrace'
-import { Workflow } from 'millrace/workflow'
+import { Task, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
 import { workOn } from '../support/diagnosis/shop.ts'
 import { onSqlite } from '../support/page/stores.ts'
@@ -36,6 +36,18 @@ it('pages through a timeline, retries the run, and posts a value', async () => {
   await tab.page.getByLabel('Value, as JSON').fill('"thanks"')
   await tab.confirm('Send value')
   expect(await agent.outcome('r')).toEqual({ state: 'done', result: 'thanks' })
+})
+
+it('tells the sent inputs of a map from those that wait for its concurrency', async () => {
+  const { backend, watched } = onSqlite()
+  const rows = new Task<number>('rows', { backend })
+  const imports = workOn(new Workflow('imports', { backend }), (run) =>
+    run.map('save', rows, Array(20).fill(0), { concurrency: 4 }),
+  )
+  await imports.start(null, { id: 'r' })
+  for (let left = 6; left > 0; left -= 1) await (await rows.receive()).ack()
+  const tab = await open(await serve(watched), 'workflows/imports/runs/r')
+  await tab.sees(/6 of 20 done, 4 sent and open, 10 waiting for its concurrency of 4/, tab.get('region', 'Steps'))
 })
 
 it('tells an undone run from one that can be retried', async () => {

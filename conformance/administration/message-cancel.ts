@@ -164,7 +164,9 @@ export const messageCancel: Concern = {
       await queue.enqueue('delayed', { id: 'delayed', delayMs: 60_000 })
       const held = await nextNow(queue)
       for (const id of ['delayed', 'ready', 'claimed']) await queue.cancel(id)
-      assert.equal((await queue.enqueue('too soon', { id: 'claimed' })).status, 'duplicate')
+      // A store with follow-ups keeps this one back until the claim has ended: see `messages/follow-ups.ts`.
+      if (!bench.features.followUps)
+        assert.equal((await queue.enqueue('too soon', { id: 'claimed' })).status, 'duplicate')
       assert.equal(await held.release(), 'settled')
       for (const id of ['delayed', 'ready', 'claimed']) {
         assert.deepEqual(await queue.outcome(id), { state: 'cancelled' })

@@ -35,6 +35,7 @@ async function claimed(
       const begin = async () => {
         const claim = await stage.one({ take: variant.take, leaseMs })
         if (variant.cancelRequested) assert.equal(await stage.driver.cancel('a', stage.token()), 'cancelling')
+        stage.isCancelled = variant.cancelRequested
         return claim
       }
       const claim = await (time ? time.briefly(begin, leaseMs) : begin())
@@ -264,6 +265,7 @@ const CANCELS = inEach(
   } as const,
   async (stage, [answer, where]) => {
     assert.equal(await stage.driver.cancel('a', stage.token()), answer)
+    stage.isCancelled = answer === 'cancelling'
     await stage.endsIn(where)
   },
 )

@@ -1,11 +1,13 @@
 /**
- * `enqueue` with `ifExists: 'again'`: the last change is handled, whatever the state of the message with its id.
+ * `enqueue` with `ifExists: 'again'`: the last change is handled, whatever the state of the message with its id. After a cancel, so is
+ * any enqueue.
  */
 
 import assert from 'node:assert/strict'
 import type { Delivery } from '../../src/contract/api/delivery.ts'
 import type { QueueOptions } from '../../src/contract/api/queue.ts'
 import { InvalidOptionError, QueueFullError } from '../../src/contract/errors/errors.ts'
+import { crashOnce } from '../doomed.ts'
 import { type Bench, type Concern, having, scenario, waitingScenario } from '../kit.ts'
 import { assertDepth, drainPayloads, nextNow, receive } from '../steps.ts'
 
@@ -50,7 +52,60 @@ export const followUps: Concern = {
         const { id, payload, priority, key, headers, attempt } = await nextNow(queue)
         assert.deepEqual([id, payload, priority, key, { ...headers }, attempt], ['a', 'newest', 3, 'k', { h: 'v' }, 1])
       }),
+
+      scenario(
+        `the first enqueue after a cancel comes when ${way} has ended the claim, also if it is later`,
+        async (bench) => {
+          for (const isLater of [false, true]) {
+            const { queue, delivery } = await claimed(bench)
+            assert.equal(await queue.cancel('a'), 'cancelling')
+            if (isLater) await end(delivery)
+            assert.equal((await queue.enqueue('new', { id: 'a' })).status, 'enqueued')
+            assert.equal((await queue.enqueue('second', { id: 'a' })).status, 'duplicate')
+            if (!isLater) {
+              assert.equal(await queue.tryReceive(), undefined)
+              await end(delivery)
+            }
+            assert.deepEqual(await drainPayloads(queue), ['new'])
+            assert.equal((await queue.enqueue('third', { id: 'a' })).status, 'duplicate')
+          }
+        },
+      ),
     ]),
+
+    scenario('behind a cancelled claim, ifExists acts on the message that waits', async (bench) => {
+      const { queue, delivery } = await claimed(bench)
+      await queue.cancel('a')
+      const kinds = ['keep', 'keep', 'keepOpen', 'replace'] as const
+      const answers = await queue.enqueueAll(kinds.map((ifExists) => ({ payload: ifExists, id: 'a', ifExists })))
+      assert.deepEqual(
+        answers.map(({ status }) => status),
+        ['enqueued', 'duplicate', 'duplicate', 'replaced'],
+      )
+      await delivery.release()
+      assert.deepEqual(await drainPayloads(queue), ['replace'])
+    }),
+
+    scenario('each cancel of a running message frees its id anew', async (bench) => {
+      const { queue, delivery } = await claimed(bench)
+      for (const payload of ['second', 'third']) {
+        await queue.cancel('a')
+        assert.equal((await queue.enqueue(payload, { id: 'a' })).status, 'enqueued')
+      }
+      await delivery.release()
+      assert.deepEqual(await drainPayloads(queue), ['third'])
+    }),
+
+    scenario('of many messages that are acked together, only the cancelled one frees its id', async (bench) => {
+      const queue = bench.queue()
+      const entries = [...'abcdef'].map((id) => ({ id, payload: id }))
+      await queue.enqueueAll(entries)
+      const deliveries = await Promise.all(entries.map(() => nextNow(queue)))
+      await queue.cancel('c')
+      await Promise.all(deliveries.map((delivery) => delivery.ack()))
+      await queue.enqueueAll(entries)
+      assert.deepEqual(await drainPayloads(queue), ['c'])
+    }),
 
     scenario('the last entry of an id in one batch wins', async (bench) => {
       const queue = bench.queue({ limits: { maxLength: 1, maxBytes: 5 } })
@@ -112,6 +167,19 @@ export const followUps: Concern = {
       await driver.close()
       assert.equal((await receive(queue)).payload, 'new')
       await assertDepth(queue, { ready: 0, delayed: 0, claimed: 1 })
+    }),
+
+    waitingScenario('the enqueue after a cancel comes when the lease of a dead consumer has ended', async (bench) => {
+      const queue = bench.queue()
+      await queue.enqueue('old', { id: 'a' })
+      const peer = await bench.peer(queue)
+      await crashOnce(bench, queue, async () => {
+        assert.equal(await peer.cancel('a'), 'cancelling')
+        await peer.enqueue('new', { id: 'a' })
+        assert.equal(await peer.tryReceive(), undefined)
+      })
+      assert.equal((await receive(peer)).payload, 'new')
+      await assertDepth(peer, { ready: 0, delayed: 0, claimed: 1, cancelledTotal: 1 })
     }),
 
     scenario('a follow-up comes when a purge has ended the claim', async (bench) => {

@@ -5,7 +5,7 @@ import { type Context, context, propagation, ROOT_CONTEXT, SpanKind, trace } fro
 import type { Enqueued, Entry } from '../contract/api/entry.ts'
 import type { EnqueueCall } from '../contract/api/middleware.ts'
 import { CEILINGS } from '../contract/settings/ceilings.ts'
-import { withDelay } from '../contract/validation/run-at.ts'
+import { readInstant } from '../contract/validation/instants.ts'
 import { entryWith } from '../engine/store/enqueue-hooks.ts'
 import { BATCH_SIZE, describeSpan, labelsOf, MESSAGE_ID, recordError } from './attributes.ts'
 import { instruments, tracer } from './instruments.ts'
@@ -72,7 +72,7 @@ function parentOf({ cause }: EnqueueCall, own: Context | undefined): Context {
 /** Leaves an entry as it is if its headers have no room, because a trace must not make an enqueue fail. */
 function withHeaders(entry: Entry<unknown>, carrier: Headers): Entry<unknown> {
   const headers: Headers = Object.assign({}, entry.headers, carrier)
-  const { delayMs = 0 } = entry.runAt ? withDelay(entry, Date.now()) : entry
+  const delayMs = entry.runAt ? readInstant(entry.runAt, 'runAt') - Date.now() : (entry.delayMs ?? 0)
   // A message that moves on has the delay of its last send.
   if (delayMs > 0 || DELAY_HEADER in headers) headers[DELAY_HEADER] = String(Math.max(0, delayMs))
   let bytes = 0

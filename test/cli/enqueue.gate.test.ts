@@ -33,11 +33,11 @@ it('stores a value digit for digit, with its options, and once for an id', async
   expect((stored.dueAt - stored.enqueuedAt) / 60_000).toBeCloseTo(90)
 })
 
-it('stores a message for the time of --run-at', async () => {
-  const { url, queue } = await openStore()
-  await millrace('enqueue', url, 'q', '1', '--run-at', '2100-01-01T01:00+01:00')
-  const [{ dueAt }] = await messagesOf(queue)
-  expect((dueAt - Date.UTC(2100, 0)) / 3_600_000).toBeCloseTo(0, 1)
+it('stores the lines of a file for the time of --run-at, in their order', async () => {
+  const { queue, run, texts } = await withLines(numbers(2_500))
+  await run('--run-at', '2100-01-01 01:00:00 +0100')
+  expect(await texts()).toEqual(numbers(2_500))
+  expect(new Set((await messagesOf(queue)).map(({ dueAt }) => dueAt))).toEqual(new Set([Date.UTC(2100, 0)]))
 })
 
 it.each([

@@ -1,15 +1,27 @@
-import { Queue, Topic } from 'millrace'
+import { json, Queue, Topic } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
-import { marbles } from 'millrace/testing'
+import { faultyBackend, marbles } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
 import { firstValueFrom, timer } from 'rxjs'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { range } from '../../conformance/wait.ts'
 import { served } from '../support/http/client.ts'
+import { intercepted } from '../support/intercepted.ts'
 import { memoryQueue } from '../support/queues.ts'
 
 const startAt = Date.UTC(2030, 0)
 const HOUR_MS = 3_600_000
 const inHours = (hours: number) => new Date(startAt + hours * HOUR_MS)
+
+const wait = (ms: number) => firstValueFrom(timer(ms))
+const payloadsOf = (queue) => Array.fromAsync(queue.peek(), ({ payload }) => payload)
+
+/** In the first hour, each enqueue reaches the store sooner than the one before. */
+function slow(store) {
+  let calls = 0
+  const enqueue = (send) => (Date.now() < inHours(1) ? wait(500 - 7 * calls++).then(send) : send())
+  return { ...intercepted({ enqueue }, store), queues: () => store.queues() }
+}
 
 function inVirtualTime(test) {
   const play = ({ scheduler }) => test(memoryBackend(), () => (scheduler.now() - startAt) / HOUR_MS)
@@ -71,6 +83,123 @@ it('a wait for room does not move runAt', () =>
     expect(hours()).toBeLessThanOrEqual(0.02 + 500 / HOUR_MS)
   }))
 
+it.each([
+  ['a worker that waits', async () => {}],
+  ['a night without workers', () => wait(8 * HOUR_MS)],
+  [
+    'a pause',
+    (queue) =>
+      queue
+        .pause()
+        .then(() => wait(2 * HOUR_MS))
+        .then(() => queue.resume()),
+  ],
+])('slow enqueues for one date keep their order on an ordered key through %s, and a failure', (_, meanwhile) =>
+  inVirtualTime(async (backend) => {
+    await using queue = new Queue('q', { backend: slow(backend), perKey: { concurrency: 1, whenFailed: 'wait' } })
+    for (const n of range(6)) await queue.enqueue(n, { runAt: inHours(1), key: 'k' })
+    await meanwhile(queue)
+    const calls: number[] = []
+    while (calls.length < 7) {
+      const delivery = await queue.receive()
+      await (calls.push(delivery.payload) === 3 ? delivery.fail(new Error('once')) : delivery.ack())
+    }
+    expect(calls).toEqual([0, 1, 2, 2, 3, 4, 5])
+  }),
+)
+
+it('a priority comes before the order of one date, and a ttlMs counts from the date', () =>
+  inVirtualTime(async (backend) => {
+    await using queue = new Queue('q', { backend: slow(backend), ttlMs: 1_000 })
+    for (const n of range(4)) await queue.enqueue(n, { runAt: inHours(1), priority: n % 2 })
+    await wait(inHours(1).getTime() + 999 - Date.now())
+    expect(await payloadsOf(queue)).toEqual([0, 2, 1, 3])
+    await wait(1)
+    expect(await queue.tryTake()).toBeUndefined()
+  }))
+
+it.each(['keep', 'again'])('the runs of one date and key begin in the order of their starts with %s', (ifExists) =>
+  inVirtualTime(async (backend, hours) => {
+    await using workflow = new Workflow('mail', { backend: slow(backend), perKey: { concurrency: 1 } })
+    const [begun, stop] = [[], new AbortController()]
+    const working = workflow.work((run, n) => run.do('note', () => begun.push([n, hours()])), { signal: stop.signal })
+    if (ifExists === 'again') for (const n of range(6)) await workflow.start(-1, { id: `${n}`, runAt: inHours(2) })
+    for (const n of range(6)) await workflow.start(n, { id: `${n}`, key: 'k', runAt: inHours(1), ifExists })
+    await Promise.all(range(6).map((n) => workflow.outcome(`${n}`)))
+    stop.abort()
+    await working
+    expect(begun).toEqual(range(6).map((n) => [n, 1]))
+  }),
+)
+
+it('a producer whose clock is ahead does not overtake its own messages when their date passes for it', () =>
+  inVirtualTime(async (store) => {
+    const scheduler = Object.create(store.scheduler, { now: { value: () => store.scheduler.now() + 60_000 } })
+    await using queue = new Queue('q', { backend: { ...intercepted({}, store), scheduler } })
+    await queue.enqueue('first', { runAt: inHours(1) })
+    await wait(HOUR_MS - 30_000)
+    await queue.enqueue('second', { runAt: inHours(1) })
+    expect([await queue.take(), await queue.take()]).toEqual(['first', 'second'])
+  }))
+
+it('a cancel behind a dated enqueue still finds it waiting, after an outage that outlasts the date', () =>
+  inVirtualTime(async (store) => {
+    const backend = faultyBackend(store)
+    await using queue = new Queue('q', { backend, waitForStoreMs: HOUR_MS })
+    await using peer = new Queue('q', { backend: store })
+    const taking = peer.take({ timeoutMs: HOUR_MS })
+    const outage = backend.inject({ verb: '*', kind: 'fail-request', times: Number.POSITIVE_INFINITY })
+    const enqueued = queue.enqueue('a', { id: 'a', runAt: inHours(0.01) })
+    await wait(60_000)
+    outage.remove()
+    await enqueued
+    await wait(1_000)
+    expect(await queue.cancel('a')).toBe('cancelled')
+    expect(await taking).toBeUndefined()
+  }))
+
+it('the caller may change its Date after the call, also beside an async codec', () =>
+  inVirtualTime(async (backend, hours) => {
+    const codec = { ...json(), encode: async (value) => json().encode(value) }
+    await using queue = new Queue('q', { backend, codec })
+    const runAt = inHours(1)
+    const enqueued = queue.enqueue('a', { runAt })
+    runAt.setTime(inHours(5).getTime())
+    await enqueued
+    expect(await queue.take().then(hours)).toBe(1)
+  }))
+
+it('a driver that knows only delays keeps the date', () =>
+  inVirtualTime(async (store, hours) => {
+    const backend = intercepted({ enqueue: (send, batch) => delete batch[0].readyAt && send() }, store)
+    await using queue = new Queue('q', { backend })
+    await queue.enqueue('a', { runAt: inHours(2) })
+    expect(await queue.take().then(hours)).toBe(2)
+  }))
+
+it('under a scheduler that begins in 1970, a small date counts milliseconds', () =>
+  marbles(async ({ scheduler }) => {
+    await using queue = new Queue('q', { backend: memoryBackend() })
+    await queue.enqueue('a', { runAt: new Date(5_000) })
+    await queue.take()
+    expect(scheduler.now()).toBe(5_000)
+  }))
+
+it.each([0, 120_000, -120_000, 9e9])(
+  'under fake timers whose date is moved by %i ms, memory follows that date',
+  async (ms) => {
+    vi.useFakeTimers()
+    onTestFinished(() => vi.useRealTimers())
+    vi.setSystemTime(Date.now() + ms)
+    await using queue = new Queue('q', { backend: memoryBackend() })
+    await queue.enqueue('a', { runAt: new Date(Date.now() + 10_000) })
+    await vi.advanceTimersByTimeAsync(9_990)
+    expect(await queue.size()).toBe(0)
+    await vi.advanceTimersByTimeAsync(20)
+    expect(await queue.size()).toBe(1)
+  },
+)
+
 it('the entries of one call with one runAt keep their order, while the system time moves', async () => {
   const { queue } = memoryQueue()
   let now = startAt
@@ -82,8 +211,8 @@ it('the entries of one call with one runAt keep their order, while the system ti
 
 it.each([
   ['an invalid Date', { runAt: new Date('soon') }, 'a valid Date'],
-  ['a number', { runAt: startAt }, 'a valid Date'],
-  ['a string', { runAt: '2030-01-01T00:00Z' }, 'a valid Date'],
+  ['a duration', { runAt: 60_000 }, 'for a duration, pass delayMs'],
+  ['a Date of seconds', { runAt: new Date(Date.UTC(2100, 0) / 1_000) }, 'multiply seconds by 1000'],
   ['a time without a zone', { runAt: Temporal.PlainDateTime.from('2030-01-01T00:00') }, 'a valid Date'],
   ['a delayMs beside it', { runAt: inHours(1), delayMs: 0 }, 'left out beside delayMs'],
 ])('runAt refuses %s, and stores nothing', async (_, options, text) => {

@@ -1,4 +1,4 @@
-import { batch, type Delivery, mergeMap, pipe, rateLimit, retryLater } from 'millrace'
+import { batch, type Delivery, mergeMap, pipe, Queue, rateLimit, retryLater } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { type MarbleHelpers, type MarbleOptions, marbles, type TestQueue } from 'millrace/testing'
 import { Workflow } from 'millrace/workflow'
@@ -226,4 +226,13 @@ describe('maxFrames', () => {
   it.each([Number.NaN, -1, '10m'])('refuses %s', (maxFrames) => {
     expect(() => marbles(() => {}, { maxFrames: maxFrames as number })).toThrow('marbles.maxFrames must be a number')
   })
+})
+
+it('a test that waits for a real date fails with the advice to pass startAt', async () => {
+  const test = marbles(async () => {
+    await using queue = new Queue('q', { backend: memoryBackend() })
+    await queue.enqueue('a', { runAt: new Date(Date.now() + MINUTE) })
+    await queue.take()
+  })
+  await expect(test).rejects.toThrow('Pass marbles a startAt')
 })

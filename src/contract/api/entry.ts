@@ -3,6 +3,12 @@
  */
 import type { EnqueueStatus } from '../driver/driver.ts'
 
+/**
+ * A `Date`, a `Temporal.Instant`, a `Temporal.ZonedDateTime`, epoch milliseconds, or an ISO string with an offset, such as
+ * `'2027-03-01T09:00+01:00'` or `'2027-03-01 09:00:00 +0100'`. A time that was counted in seconds or microseconds is refused.
+ */
+export type PointInTime = Date | { readonly epochMilliseconds: number } | number | string
+
 export interface EnqueueOptions {
   /**
    * Deduplicates the message: it is stored once, however often you enqueue it. Default: a new id that cannot be guessed.
@@ -23,6 +29,8 @@ export interface EnqueueOptions {
    * | claimed | a duplicate | a duplicate | a duplicate | becomes a follow-up |
    * | done or dead | a duplicate | is enqueued | a duplicate | is enqueued |
    *
+   * After a cancel of the claimed message, each kind becomes a follow-up. The first row then applies to that follow-up.
+   *
    * A message that is enqueued deletes the old outcome or dead letter.
    * A message that replaces another has its own payload, delay and priority, and begins at attempt 1.
    *
@@ -39,10 +47,10 @@ export interface EnqueueOptions {
   /** Milliseconds until the message is ready. Default 0. With 0 or less it is ready at once. */
   readonly delayMs?: number
   /**
-   * When the message is ready, in place of `delayMs`: a `Date`, a `Temporal.Instant` or a `Temporal.ZonedDateTime`. With a time that
-   * has passed, it is ready at once. The call compares it with the time of this process, or with the virtual time of `marbles`.
+   * When the message is ready, in place of `delayMs`. Messages for one time keep their order. With a time that has passed, the message
+   * is ready at once. The clock of the store says when a later time has come, unless it is five minutes from that of this process.
    */
-  readonly runAt?: Date | { readonly epochMilliseconds: number }
+  readonly runAt?: PointInTime
   /**
    * Bounds the delay of messages that replace each other by `ifExists`. The bound counts from the first of them, whose `enqueuedAt` the
    * last one keeps. With `delayMs: 5_000, maxDelayMs: 60_000`, a page that changes each second is ready after a minute. The bound restarts

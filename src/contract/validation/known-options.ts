@@ -38,8 +38,8 @@ import {
   type Rules,
   record,
 } from './check-options.ts'
+import { runAt } from './instants.ts'
 import { notAsync } from './operator-arguments.ts'
-import { runAt } from './run-at.ts'
 
 export { name } from './check-options.ts'
 

@@ -2,7 +2,7 @@ import type { Entry } from '../../contract/api/queue.ts'
 import type { NewMessage } from '../../contract/driver/driver.ts'
 import { LimitError } from '../../contract/errors/errors.ts'
 import { sizeOf } from '../../contract/settings/ceilings.ts'
-import { dateNow, withDelay } from '../../contract/validation/run-at.ts'
+import { dateNow } from '../../contract/validation/instants.ts'
 import { prepare } from './messages.ts'
 import type { OpenQueue } from './open-queue.ts'
 
@@ -17,11 +17,11 @@ export function prepareAll<T>(
   const { maxBatch, maxBatchBytes } = queue.backend.features
   if (entries.length > maxBatch) throw new LimitError('maxBatch', maxBatch, entries.length)
   let bytes = 0
-  // With one reading of the clock, entries of the same `runAt` keep their order.
+  // With one reading of the clock, entries of the same `runAt` also keep their order in a store that takes their delays.
   let now: number | undefined
   return entries.map((entry) => {
     if (entry.runAt) now ??= dateNow(queue.clock)
-    const message = prepare(queue, now === undefined ? entry : withDelay(entry, now))
+    const message = prepare(queue, entry, now)
     // If a later entry throws, no caller awaits this one.
     if (message instanceof Promise) message.catch(() => {})
     else if (entries.length > 1) bytes += sizeOf(message)

@@ -1,6 +1,6 @@
 /**
- * A follow-up is the message that `ifExists: 'again'` stores beside a claimed one. When the claim has ended, it takes the place
- * of that message, whatever has become of it.
+ * A follow-up is the message that `ifExists: 'again'` stores beside a claimed one, or any enqueue beside a cancelled claim. When
+ * the claim has ended, it takes the place of that message, whatever has become of it.
  *
  * Until then it is a delayed message with a reserved id and a delay that never ends. So limits, listings and purges count
  * it, and a worker of an earlier release leaves it alone. Such a worker ends claims without a look at follow-ups. So the
@@ -14,10 +14,20 @@ import type { QueueStore } from './queue-store.ts'
 export const FOLLOW_UP_CHECK_MS = 5_000
 const FIRST_PAGE = 100
 
-/** Gives a message the id of a follow-up, if it must wait for a claim. */
-export function divertIfClaimed(queue: QueueStore, message: NewMessage): NewMessage {
-  const mustWait = message.ifExists === 'again' && queue.read(message.id)?.state === 'claimed'
-  return mustWait ? { ...message, id: followUpId(message.id) } : message
+/**
+ * Gives a message the id of a follow-up, if it must wait for a claim. Only a follow-up that still waits can make it a duplicate.
+ * The claim of `leaving` ends in this operation.
+ */
+export function divertIfClaimed(queue: QueueStore, message: NewMessage, leaving?: Message): NewMessage {
+  const { id, ifExists } = message
+  const present = queue.read(id)
+  if (present?.state !== 'claimed') return message
+  if (ifExists !== 'again' && (!present.claim?.isCancelRequested || id === leaving?.id)) return message
+  return {
+    ...message,
+    id: followUpId(id),
+    ifExists: ifExists === 'again' || ifExists === 'replace' ? 'again' : 'keepOpen',
+  }
 }
 
 /** The follow-up of a message. Reads nothing in a queue without follow-ups. */
@@ -35,9 +45,10 @@ export function promoteFollowUp(queue: QueueStore, id: string): boolean {
   const { priority, key, headers, ttlMs, whenExpired, arrivedAt } = followUp
   const bytes = queue.payloadOf(followUp)
   const delayMs = Math.max(0, arrivedAt - queue.nowRoundedUp)
+  const readyAt = delayMs > 0 ? arrivedAt : undefined
   queue.forget(followUp)
   if (present && (!present.ending || present.state === 'dead')) queue.counters.purged += 1
-  queue.add({ id, bytes, priority, key, headers, ttlMs, whenExpired, delayMs } as NewMessage, present)
+  queue.add({ id, bytes, priority, key, headers, ttlMs, whenExpired, delayMs, readyAt } as NewMessage, present)
   return false
 }
 

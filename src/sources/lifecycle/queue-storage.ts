@@ -3,6 +3,7 @@
  * where its store differs. `QueueStore` makes the moves between the states of them.
  */
 
+import type { NewMessage } from '../../contract/driver/changes.ts'
 import type { RetryCount, RetryState } from '../../contract/driver/waiting-retries.ts'
 import { withDefaults } from '../../contract/settings/retries.ts'
 import type { SharedSettings } from '../../contract/settings/settings.ts'
@@ -62,6 +63,9 @@ export abstract class QueueStorage {
   protected abstract attach(message: Message): void
   /** Deletes a detached message. */
   protected abstract delete(message: Message): void
+
+  /** Moves the `readyAt` of a new message to the clock of the store. Only a store that follows the date of its own process has this. */
+  onOwnClock?(message: NewMessage): NewMessage
 
   /** The start of delays and leases. If they began at `now`, they would be too short by a fraction of a millisecond. */
   get nowRoundedUp(): number {

@@ -100,7 +100,9 @@ export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
   const goesFirst = record.turn?.isUnderWay && (host.whenWaiting === 'keep' || host.resumesFirst)
-  const message = goesFirst ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs)
+  // A bound may have moved the begin.
+  const readyAt = delayMs > 0 && record.beginsAt === record.runAt ? record.runAt : undefined
+  const message = goesFirst ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs, readyAt)
   activation.carry({ queue: host.turns.queue.name, message })
   if (delayMs === 0) wakeParent(activation)
 }

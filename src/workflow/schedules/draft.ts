@@ -2,7 +2,7 @@
  * The checked arguments of `set`, and what the store gets of them.
  */
 
-import type { Entry } from '../../contract/api/queue.ts'
+import type { Entry, PointInTime } from '../../contract/api/entry.ts'
 import type { NewMessage } from '../../contract/driver/driver.ts'
 import { LimitError } from '../../contract/errors/errors.ts'
 import { WORKFLOW } from '../../contract/reserved/names.ts'
@@ -20,7 +20,7 @@ interface Arguments {
   readonly name: string
   readonly to: unknown
   readonly payload: unknown
-  readonly options: ScheduleOptions
+  readonly options: ScheduleOptions<PointInTime>
 }
 
 export class Draft {

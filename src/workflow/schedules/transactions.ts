@@ -56,8 +56,10 @@ function endOf(id: string): Cancel {
 
 function recordsOf(store: ScheduleStore, draft: Draft, message: NewMessage, { payloads, now }: StoredPayloads) {
   const definition = draft.definitionWith(message)
-  const timetable = draft.timetableAfter(store.parseIntact(draft.name, payloads), now)
-  const [timer, cursor] = store.firstRecordsOf(draft.name, definition, timetable)
+  const before = store.parseIntact(draft.name, payloads)
+  const timetable = draft.timetableAfter(before, now)
+  // The read misses a removal that still waits in the inbox. Only after such a removal does this cursor count, and it drops the old slots.
+  const [timer, cursor] = store.firstRecordsOf(draft.name, definition, timetable, before && now)
   // With `'again'`, the timer also replaces a dead letter of its id.
   return [{ ...timer, ifExists: 'again' }, cursor, store.clockRecord()] as const satisfies NewMessage[]
 }

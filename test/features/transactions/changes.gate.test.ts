@@ -6,6 +6,7 @@ import { memoryBackend } from 'millrace/memory'
 import { sqliteBackend } from 'millrace/sqlite'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { range } from '../../../conformance/wait.ts'
 import { expectStats } from '../../support/queues.ts'
 import { withOldSchema } from '../../support/sources/postgres/operating/old-schema.ts'
 import { inTransactionOf, Rig } from '../../support/sources/postgres/operating/rig.ts'
@@ -79,6 +80,58 @@ describe.each(Object.entries(STORES))('on %s', (_, makeStore) => {
     await abort
     await Promise.all([spared.release(), aborted.release()])
     expect([await jobs.tryTake(), await jobs.tryTake()]).toEqual(['spared', undefined])
+  })
+
+  it('a cancel and an enqueue replace a running job: the new one begins when the old one has stopped', async () => {
+    const { jobs, transact } = await open()
+    await jobs.enqueue('old', { id: 'a' })
+    const old = await jobs.receive()
+    const abort = once(old.signal, 'abort')
+    await transact('COMMIT', async (call) => {
+      await call(jobs, 'cancel', 'a')
+      for (const payload of ['new', 'duplicate']) await call(jobs, 'enqueue', payload, { id: 'a' })
+    })
+    await abort
+    expect(await jobs.tryTake()).toBeUndefined()
+    await old.release()
+    expect([await jobs.tryTake(), await jobs.tryTake()]).toEqual(['new', undefined])
+  })
+
+  it('an ack in a transaction that follows a cancel frees the id', async () => {
+    const { jobs, transact } = await open()
+    await jobs.enqueue('old', { id: 'a' })
+    const old = await jobs.receive()
+    await jobs.cancel('a')
+    await transact('COMMIT', (call) => call(old, 'ack'))
+    expect(await jobs.enqueue('new', { id: 'a' })).toMatchObject({ status: 'enqueued' })
+  })
+
+  it.each([3_600_000, 20])(
+    'the enqueues for a date in %i ms keep their order, also if it has come at the commit',
+    async (ms) => {
+      const { jobs, transact } = await open()
+      await jobs.size()
+      const runAt = Date.now() + ms
+      await transact('COMMIT', async (call) => {
+        // The server cannot apply the entry of a taken id, so a process applies that one.
+        for (const n of range(12)) await call(jobs, 'enqueue', n, { runAt, id: `${n === 4 ? 0 : n}` })
+        if (ms < 1_000) await expect.poll(() => Date.now()).toBeGreaterThan(runAt)
+      })
+      expect(await Array.fromAsync(jobs.peek(), ({ payload }) => payload)).toEqual(range(12).toSpliced(4, 1))
+    },
+  )
+
+  it('a schedule that one transaction removes and sets again has none of the old slots', async () => {
+    const { jobs, schedules, transact } = await open()
+    await schedules.set('a', jobs, 1, { everyMs: 1 })
+    const [{ nextAt }] = await schedules.list()
+    await expect.poll(() => Date.now()).toBeGreaterThan(nextAt)
+    const startAt = Date.now() + 86_400_000
+    await transact('COMMIT', async (call) => {
+      await call(schedules, 'remove', 'a')
+      await call(schedules, 'set', 'a', jobs, 2, { everyMs: 1, startAt })
+    })
+    expect(await schedules.list()).toMatchObject([{ nextAt: startAt, lastAt: undefined }])
   })
 
   it('a schedule is set, changed and removed by a commit, and not by a rollback', async () => {

@@ -90,10 +90,10 @@ describe('startAt and endAt', () => {
       expect([await world.takeHours(), world.warnings]).toEqual([[2, 6, 7], []])
     }))
 
-  it('warn of a new schedule that has ended, as with seconds for milliseconds', () =>
+  it('warn of a new schedule that has ended', () =>
     inVirtualTime(async ({ schedules, queue, warnings }) => {
-      await schedules.set('report', queue, null, { ...HOURLY, endAt: at(5) / 1_000 })
-      expect(warnings).toEqual([expect.stringContaining('"report" has no slot left before its endAt, 1970-01-21')])
+      await schedules.set('report', queue, null, { ...HOURLY, endAt: at(-5) })
+      expect(warnings).toEqual([expect.stringContaining('"report" has no slot left before its endAt, 2026-12-31')])
     }))
 })
 

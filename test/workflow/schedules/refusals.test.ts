@@ -39,7 +39,7 @@ describe('set refuses, and stores nothing:', () => {
     [{ cron: '*/90 * * * *' }, 'set.cron', 'everyMs'],
     [{ cron: 'H/15 * * * *' }, 'set.cron', 'Jenkins'],
     [{ cron: '0 0 30 2 *', endAt: 5 }, 'set.cron', 'matches a day'],
-    [{ ...DAILY, startAt: new Date(0) }, 'set.startAt', 'epoch milliseconds'],
+    [{ ...DAILY, startAt: '2100-01-01' }, 'set.startAt', 'an offset'],
     [{ ...DAILY, endAt: Number.NaN }, 'set.endAt', 'epoch milliseconds'],
     [{ ...DAILY, startAt: 5, endAt: 9 }, 'set.endAt', 'the first slot, 1970-01-02'],
     [{ cron: '@reboot' }, 'set.cron', '@reboot'],
@@ -47,6 +47,8 @@ describe('set refuses, and stores nothing:', () => {
     [{ cron: '0 0 30 2 *' }, 'set.cron', 'matches a day'],
     [{ ...DAILY, timeZone: 'Mars/Base' }, 'set.timeZone', 'Mars/Base'],
     [{ ...DAILY, timeZone: 'BST' }, 'set.timeZone', 'BST'],
+    [{ ...DAILY, timeZone: 'EST' }, 'set.timeZone', 'America/New_York'],
+    [{ ...DAILY, timeZone: 'mst' }, 'set.timeZone', 'America/Denver'],
     [{ ...DAILY, timeZone: 'ist' }, 'set.timeZone', 'ist'],
     [{ ...DAILY, timezone: 'UTC' }, 'set.timezone', 'there is no option'],
     [{ ...DAILY, delayMs: 5 }, 'set.delayMs', 'there is no option'],
@@ -136,4 +138,13 @@ describe('schedules', () => {
     const calls = [schedules.set('a', queue, null, DAILY), schedules.list(), schedules.runNow('a'), schedules.work()]
     await Promise.all(calls.map((call) => expect(call).rejects.toThrow(ClosedError)))
   })
+})
+
+it('a stored schedule with the zone EST goes on', async () => {
+  const world = newWorld()
+  const timing = { cron: '0 9 * * *', timeZone: 'EST' }
+  const message = { id: 'a', bytes: 'MQ==', priority: 0, delayMs: 0 }
+  const timer = { queue: 'reports', message, options: timing, periods: [{ timing, since: Date.UTC(2100, 6) }] }
+  await world.overwrite('timer/a', JSON.stringify(timer))
+  expect(await world.schedules.get('a')).toMatchObject({ nextAt: Date.UTC(2100, 6, 1, 14) })
 })

@@ -104,8 +104,7 @@ it('a message is due at its run_at, and ready if that has passed', async () => {
     millrace.enqueue('dated', '2', run_at => '1900-01-01')`)
   const queue = open('dated')
   await expectStats(queue, { ready: 1, delayed: 1 })
-  expect((await queue.explain('later')).dueAt).toBeGreaterThanOrEqual(Date.UTC(2100, 0))
-  expect((await queue.explain('later')).dueAt).toBeLessThan(Date.UTC(2100, 0, 1, 0, 1))
+  expect((await queue.explain('later')).dueAt).toBe(Date.UTC(2100, 0))
 })
 
 it('makes a dead letter of each message whose key is full', async () => {
@@ -124,6 +123,7 @@ it.each([
   [`'q', '1', key => ''`, /key must be/],
   [`'q', '1', delay_ms => 'NaN'`, /delay_ms must be a finite number/],
   [`'q', '1', run_at => 'infinity'`, /run_at must be a finite time/],
+  [`'q', '1', run_at => to_timestamp(1803891600000)`, /run_at must be made from seconds/],
   [`'q', '1', run_at => now(), delay_ms => 0`, /run_at must be left out beside delay_ms/],
   [`'q', '1', max_delay_ms => -1`, /max_delay_ms must be a finite number from 0/],
   [`'q', '1', if_exists => 'yes'`, /if_exists must be keep, keepOpen, replace or again/],

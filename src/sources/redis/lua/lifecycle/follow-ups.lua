@@ -11,11 +11,13 @@ end
 local function is_claimed(queue, message) return message and message.kind == LIVE and not QueueStore.is_waiting(queue, message) end
 
 -- Gives a `NewMessage` the id of a follow-up, if it must wait for a claim. Other groups may get the same one, so this copies it.
-function FollowUps.divert_if_claimed(queue, source)
-  if source.ifExists ~= 'again' or not is_claimed(queue, QueueStore.read(queue, source.id)) then return source end
+function FollowUps.divert_if_claimed(queue, source, leavingId)
+  local mayFollow = source.ifExists == 'again' or source.id ~= leavingId and Notes.read(queue, source.id).isCancelled
+  if not mayFollow or not is_claimed(queue, QueueStore.read(queue, source.id)) then return source end
   local diverted = {}
   for name, field in pairs(source) do diverted[name] = field end
   diverted.id, diverted.isFollowUp = FOLLOW_UP_PREFIX .. source.id, true
+  diverted.ifExists = (source.ifExists == 'again' or source.ifExists == 'replace') and 'again' or 'keepOpen'
   return diverted
 end
 
@@ -36,7 +38,9 @@ function FollowUps.promote_follow_up(queue, id)
   if present and present.kind < DONE then QueueStore.count(queue, 'purged')
   elseif present then Outcomes.blank(queue, { present }) end
   message.id, message.enqueuedAt, message.leftSet = id, now, nil
-  QueueStore.add(queue, message, math.max(0, math.floor(Message.arrived_at(message.arrival)) - nowRoundedUp), present)
+  local readyAt = math.floor(Message.arrived_at(message.arrival))
+  local delayMs = math.max(0, readyAt - nowRoundedUp)
+  QueueStore.add(queue, message, delayMs, present, false, nil, delayMs > 0 and readyAt)
   return false
 end
 

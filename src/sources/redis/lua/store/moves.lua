@@ -2,6 +2,8 @@
 --
 -- `:moves` is a sorted set. A member has the id and the name, and its score is the end of the message. Only people need
 -- the set, so an access list that forbids the key does not stop a move.
+--
+-- A message that was acked after its cancel has `false` in place of a name.
 
 local function key_of(queue) return QueueStore.key_for(queue, MOVES_SUFFIX) end
 
@@ -24,3 +26,10 @@ function Moves.find(queue, outcome)
     if id == outcome.id then return movedTo end
   end
 end
+
+-- Whether a message that is done had been cancelled.
+function Moves.was_cancelled(queue, outcome)
+  return tonumber(redis.pcall('ZSCORE', key_of(queue), cjson.encode({ outcome.id, false })) or 0) == outcome.endedAt
+end
+
+function Moves.forget_cancel(queue, id) redis.pcall('ZREM', key_of(queue), cjson.encode({ id, false })) end

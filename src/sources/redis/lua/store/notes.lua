@@ -16,10 +16,13 @@ function Notes.write(queue, id, name, value)
   QueueStore.set_flag(queue, HAS_NOTES, true)
 end
 
--- Deletes the notes of a message that has ended. Callers that wait for its outcome get a hint.
-function Notes.forget(queue, id)
+-- Deletes the notes of a message that has ended. Callers that wait for its outcome get a hint. A cancel frees the id, also
+-- of a message that `isDone`.
+function Notes.forget(queue, id, isDone)
   if not QueueStore.has(queue, HAS_NOTES) then return end
-  if Notes.read(queue, id).isWatched then send_hint(queue[QUEUE_KEY], 'outcome:' .. id) end
+  local notes = Notes.read(queue, id)
+  if notes.isWatched then send_hint(queue[QUEUE_KEY], 'outcome:' .. id) end
+  if notes.isCancelled and isDone then Moves.add(queue, id, false) end
   if call('HDEL', queue[NOTES_KEY], id) == 1 then
     QueueStore.set_flag(queue, HAS_NOTES, call('EXISTS', queue[NOTES_KEY]) == 1)
   end

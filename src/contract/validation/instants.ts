@@ -1,0 +1,80 @@
+/**
+ * Reads the times that a caller names: `runAt`, `sleepUntil`, `startAt` and `endAt`, also over HTTP and in the CLI.
+ */
+import { isDate } from 'node:util/types'
+import type { EnqueueOptions } from '../api/entry.ts'
+import { InvalidOptionError } from '../errors/errors.ts'
+import { type Clock, REAL_CLOCK } from '../runtime/clock.ts'
+import type { Rule } from './check-options.ts'
+
+/** As seconds this is the year 2286, and as milliseconds April 1970. */
+const MAX_SECONDS = 1e10
+/** As microseconds these are the years 2001 and 2128. The numbers that stand for "never" lie outside. */
+export const MICROSECONDS = { from: 1e15, to: 5e15 }
+/** An earlier clock shows virtual time, which begins in 1970. */
+const MIN_REAL_NOW = Date.UTC(2001, 0)
+const LAST_DATE = 8.64e15
+
+const ANY_FORM = 'a valid Date, a Temporal.Instant, epoch milliseconds, or a string such as 2027-03-01T09:00+01:00'
+const STRING_FORM = 'a date, a time and an offset, such as 2027-03-01T09:00+01:00, or epoch milliseconds'
+
+/**
+ * Returns a `PointInTime` in whole epoch milliseconds, and throws an `InvalidOptionError` for any other value.
+ *
+ * With `now`, it also refuses a time that was counted in another unit.
+ */
+export function readInstant(value: unknown, field: string, now?: number): number {
+  const at = Math.trunc(epochMsOf(value))
+  if (!Number.isSafeInteger(at))
+    throw new InvalidOptionError(field, value, typeof value === 'string' ? STRING_FORM : ANY_FORM)
+  const cure = now !== undefined && now >= MIN_REAL_NOW && cureOfUnit(at, now)
+  if (cure) throw new InvalidOptionError(field, value, `in epoch milliseconds (${cure})`)
+  return Math.max(-LAST_DATE, Math.min(at, LAST_DATE))
+}
+
+/** A small number is no mistake if it has passed in both units: `new Date(0)` means "at once". */
+function cureOfUnit(at: number, now: number): string | undefined {
+  if (at < MAX_SECONDS && 1_000 * at > now) return 'multiply seconds by 1000'
+  return at >= MICROSECONDS.from && at < MICROSECONDS.to ? 'divide microseconds by 1000' : undefined
+}
+
+function epochMsOf(value: unknown): number {
+  if (typeof value === 'string') return parse(value.trim())
+  if (isDate(value)) return value.getTime()
+  const at: unknown = typeof value === 'number' ? value : Object(value).epochMilliseconds
+  return typeof at === 'number' ? at : Number.NaN
+}
+
+/** A time without an offset could mean any zone. Fewer digits could be a date, such as 202703010900. */
+function parse(text: string): number {
+  if (/^\d{13}$/.test(text)) return Number(text)
+  // Git, Ruby and `date` write a space before the offset.
+  const iso = text.replace(/ ?(UTC|GMT)$/, 'Z').replace(/ (?=[+-]\d\d|Z$)/, '')
+  try {
+    return Temporal.Instant.from(iso).epochMilliseconds
+  } catch {
+    return Number.NaN
+  }
+}
+
+/** The unit is checked later, by the clock of the queue. */
+export const instant: Rule = (value, field) => void readInstant(value, field)
+
+export const runAt: Rule = (value, field, beside) => {
+  instant(value, field)
+  if ((beside as EnqueueOptions | undefined)?.delayMs !== undefined)
+    throw new InvalidOptionError(field, value, 'left out beside delayMs')
+}
+
+/** As `readInstant`. A small number is most likely a duration, and would make the message ready at once. */
+export function readRunAt(value: unknown, field: string, now: number): number {
+  const at = readInstant(value, field, now)
+  if (typeof value === 'number' && at > 0 && at < MAX_SECONDS && now >= MIN_REAL_NOW)
+    throw new InvalidOptionError(field, value, 'in epoch milliseconds (for a duration, pass delayMs)')
+  return at
+}
+
+/** The time that a date is compared with. The real clock ignores corrections of the system's time, but a date must follow them. */
+export function dateNow(clock: Clock): number {
+  return clock === REAL_CLOCK ? Date.now() : clock.now()
+}

@@ -100,7 +100,7 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
       // An old process may have added messages after they were counted.
       done = Math.min(total, done + batch.done)
       renamed += batch.renamed
-      onProgress?.({ queue: batch.queue, done, total })
+      await onProgress?.({ queue: batch.queue, done, total })
       signal.throwIfAborted()
     }
   }

@@ -2,12 +2,12 @@
  * The events of a source. An observer that throws does not break the source: its error becomes a warning of the process.
  */
 
-import { isPromise } from 'node:util/types'
 import { Observable, type Observer, type Subscriber } from 'rxjs'
 import type { SourceEvent } from '../../contract/monitoring/events.ts'
 import { isolate } from '../../contract/runtime/background.ts'
 import { printingError } from '../../contract/text/printing.ts'
 import { isSubscriber } from '../async/subscriber.ts'
+import { isThenable } from '../async/thenable.ts'
 
 /** Where a consumer sends its events. */
 export interface EventSink {
@@ -60,7 +60,8 @@ export function callObserver(work: () => unknown): void {
     error instanceof Error ? emitWarning(error) : process.emitWarning(String(error), 'MillraceObserverWarning')
   try {
     const result = isolate(work)
-    if (isPromise(result)) result.catch(warn)
+    // The query of an ORM is no promise, and runs only when it is awaited.
+    if (isThenable(result)) Promise.resolve(result).catch(warn)
   } catch (error) {
     warn(error)
   }

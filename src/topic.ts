@@ -18,7 +18,7 @@ import { NOTHING_RELEASED, type Released } from './contract/monitoring/events.ts
 import { topicQueue } from './contract/reserved/names.ts'
 import { checkOptions } from './contract/validation/check-options.ts'
 import * as rules from './contract/validation/known-options.ts'
-import { refuseOptions } from './contract/validation/refuse-options.ts'
+import { checkNoOptions, checkNoUsualOptions } from './contract/validation/refuse-options.ts'
 import { addUp } from './engine/observe/reporter.ts'
 import { stopTogether } from './engine/store/closing.ts'
 import { asDisposal } from './engine/store/disposal.ts'
@@ -128,7 +128,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /** Resolves to the names of the groups of all processes, sorted. */
-  async groups(): Promise<string[]> {
+  groups(): Promise<string[]>
+  async groups(given?: unknown, index?: unknown): Promise<string[]> {
+    checkNoUsualOptions(given, 'groups', index)
     await this.#waitForGroups()
     const queues = await this.#queue.call((driver) => driver.groups())
     return queues.map((queue) => queue.slice(this.#queueName('').length)).sort()
@@ -140,7 +142,9 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
    * Resolves to whether the group existed. Stop its consumers in other processes first. Otherwise they recreate the group,
    * and emit a `gap`.
    */
-  async removeGroup(name: string): Promise<boolean> {
+  removeGroup(name: string): Promise<boolean>
+  async removeGroup(name: string, options?: unknown): Promise<boolean> {
+    checkNoOptions(options, 'removeGroup')
     rules.name(name, 'group name')
     const queue = this.#queueName(name)
     await this.#waitForGroups()
@@ -212,5 +216,3 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     return `${this.#queue.name}/${group}`
   }
 }
-
-refuseOptions(Topic.prototype, ['groups', 'removeGroup'])

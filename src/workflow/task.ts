@@ -8,7 +8,7 @@ import type { MessageStatus } from '../contract/api/message-status.ts'
 import type { Input, Outcome, ReceiveOptions, RequestOptions } from '../contract/api/queue.ts'
 import type { Failure, FailureOf, SinkSummary } from '../contract/monitoring/events.ts'
 import { checkOptions } from '../contract/validation/check-options.ts'
-import { refuseOptions } from '../contract/validation/refuse-options.ts'
+import { checkNoOptions } from '../contract/validation/refuse-options.ts'
 import { Queue } from '../queue.ts'
 import { type ConsumeOptions, consumeOptions } from '../sinks/consume.ts'
 import { type QueueWorkerOptions, queueWorkerOptions } from '../sinks/run-worker.ts'
@@ -60,7 +60,9 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
     return super.request(payload, options)
   }
 
-  override get(id: string): Promise<MessageStatus<I, O> | undefined> {
+  override get(id: string): Promise<MessageStatus<I, O> | undefined>
+  override async get(id: string, options?: unknown): Promise<MessageStatus<I, O> | undefined> {
+    checkNoOptions(options, 'get')
     return super.get(id) as Promise<MessageStatus<I, O> | undefined>
   }
 
@@ -72,5 +74,3 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
     return super.outcome(id, options) as Promise<TaskOutcome<O>>
   }
 }
-
-refuseOptions(Task.prototype, ['get'])

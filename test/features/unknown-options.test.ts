@@ -1,7 +1,6 @@
 /** Node runs TypeScript unchecked. The methods come from the snapshot of the surface, so a new one is tested without a change here. */
 import { Readable } from 'node:stream'
 import { type Backend, type Delivery, Queue, Topic } from 'millrace'
-import { dashboard, serve } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { observeQueues } from 'millrace/otel'
 import { Schedules, Task, Workflow } from 'millrace/workflow'
@@ -46,9 +45,6 @@ const OWNERS: Record<string, (use: Use) => Promise<void>> = {
   'workflow/Schedules': (use) => use(made(Schedules)),
   'workflow/Run': inRun,
   'workflow/JsonRun': inRun,
-  'http/HttpServer': async (use) =>
-    use(closing(await serve({ queues: [made(Queue)], port: 0, authorize: () => true }))),
-  'http/Dashboard': (use) => use(closing(dashboard({ backend, authorize: () => true }))),
   async 'otel/QueueObserver'(use) {
     using observer = observeQueues(backend)
     await use(observer)
@@ -58,6 +54,8 @@ const OWNERS: Record<string, (use: Use) => Promise<void>> = {
 const EXEMPT = [
   // RxJS, JSON and HTTP servers define the arguments of these.
   /\.(pipe|toPromise|toJSON|fetch|listener)$/,
+  // These promise never to throw or reject.
+  /^Delivery\.(log|progress)$|^http\/\w+\.close$/,
   // Only the compiler knows these.
   /^ForwardTarget\.|\.(nack|input)$/,
   // This one only names its cure.
@@ -82,7 +80,7 @@ function sampleOf(type: string): unknown {
   if (/^(members|KeyLimits|\w+Changes)/.test(type)) return {}
   if (type.startsWith('ReadonlyArray<Entry')) return []
   if (type.startsWith('ReadonlyArray')) return ['a']
-  return /^(number|Date)/.test(type) ? 1 : 'a'
+  return /^(number|Date|PointInTime)/.test(type) ? 1 : 'a'
 }
 
 /** Good arguments, and then `options`: as the last parameter if that takes options, and else after it. */

@@ -25,8 +25,8 @@ export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
    * Stops every consumer of this source for good. Subscriptions complete, and loops end.
    *
    * Resolves when every message that they claimed is settled or back in the queue, also for consumers that have ended
-   * before. Never rejects: `abandoned` counts the messages whose settlement the backend did not confirm. Takes `drainMs`, then
-   * `graceMs`, then 5 s at most.
+   * before. Rejects only for a bad option: `abandoned` counts the messages whose settlement the backend did not confirm. Takes
+   * `drainMs`, then `graceMs`, then 5 s at most.
    *
    * @example
    * ```ts

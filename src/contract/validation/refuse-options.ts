@@ -1,7 +1,10 @@
 /**
  * Refuses options where a method takes none. Node runs TypeScript unchecked, so `get(id, { db })` would otherwise pass in silence.
  *
- * A method may also be a callback. So only a plain object counts as options, and never what its caller adds: see `optionsIn`.
+ * Such a method has a public signature without the extra parameter, so that the compiler still takes it as a callback. As one, it
+ * gets more arguments. So only a plain object counts as options, and never what its caller adds: see `optionsIn`.
+ *
+ * A method that promises never to throw, such as `delivery.log`, checks nothing.
  */
 import { checkOptions } from './check-options.ts'
 
@@ -30,30 +33,6 @@ export function checkNoOptions(given: unknown, what: string): void {
 export function checkNoUsualOptions(given: unknown, what: string, index?: unknown): void {
   if (isPlain(given) && index === undefined && Object.keys(given).every((name) => USUAL_NAMES.has(name)))
     checkOptions(given, what, {})
-}
-
-/** Lets the methods that `rejecting` and `throwing` name refuse options after their last parameter. */
-export function refuseOptions<O extends object>(
-  owner: O,
-  rejecting: readonly (keyof O & string)[],
-  throwing: readonly (keyof O & string)[] = [],
-): O {
-  for (const name of [...rejecting, ...throwing]) {
-    const method = owner[name] as (...given: unknown[]) => unknown
-    const { length } = method
-    function checked(this: unknown, ...given: unknown[]): unknown {
-      try {
-        if (length > 0) checkNoOptions(given[length], name)
-        else checkNoUsualOptions(given[0], name, given[1])
-      } catch (error) {
-        if (throwing.includes(name)) throw error
-        return Promise.reject(error)
-      }
-      return method.apply(this, given)
-    }
-    Object.defineProperty(owner, name, { value: Object.defineProperty(checked, 'name', { value: name }) })
-  }
-  return owner
 }
 
 function isPlain(value: unknown): value is object {

@@ -16,7 +16,6 @@
 
 import { boolean, callable, checkOptions, type Rules, record } from '../../contract/validation/check-options.ts'
 import * as rules from '../../contract/validation/known-options.ts'
-import { refuseOptions } from '../../contract/validation/refuse-options.ts'
 import { LIMIT_RULES } from '../gateway.ts'
 import { FetchTransport } from '../transport/fetch.ts'
 import { listenerOf } from '../transport/node.ts'
@@ -65,7 +64,7 @@ export function dashboard(options: DashboardOptions): Dashboard {
   const listener = listenerOf((request, transport) =>
     dispatcher.answer(request, transport, transport.request.originalUrl),
   )
-  const mounted: Dashboard = {
+  return {
     async fetch(request, environment) {
       const transport = new FetchTransport(request)
       // On Node, Hono passes the request of the server along, which has the whole path.
@@ -77,5 +76,4 @@ export function dashboard(options: DashboardOptions): Dashboard {
     close,
     [Symbol.asyncDispose]: close,
   }
-  return refuseOptions(mounted, ['close'])
 }

@@ -6,7 +6,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
-import { refuseOptions } from '../../contract/validation/refuse-options.ts'
 import { rawAnswerTo, reportError } from '../errors.ts'
 import type { HttpOptions, HttpServer } from '../options.ts'
 import { awaitingContinue, type Listener } from './node.ts'
@@ -48,7 +47,7 @@ export async function listen(
     closed ??= stop()
     return closed
   }
-  return refuseOptions({ url: urlOf(http.address() as AddressInfo), close, [Symbol.asyncDispose]: close }, ['close'])
+  return { url: urlOf(http.address() as AddressInfo), close, [Symbol.asyncDispose]: close }
 }
 
 function urlOf({ address, family, port }: AddressInfo): string {

@@ -1,5 +1,5 @@
 /**
- * Looks at the open files of this process, in all its threads. Windows has no `/dev/fd`, so there it finds none.
+ * Looks at the open files of this process, in all its threads. It finds none on Windows, or if `--permission` hides `/dev/fd`.
  */
 import { closeSync, fstatSync, lstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs'
 
@@ -15,7 +15,11 @@ export function identityOf(file: Stats | undefined): string | undefined {
 }
 
 export function allDescriptors(): number[] {
-  return (statSync('/dev/fd', MAY_MISS) ? readdirSync('/dev/fd') : []).map(Number)
+  try {
+    return readdirSync('/dev/fd').map(Number)
+  } catch {
+    return []
+  }
 }
 
 /** The descriptors that this process has of a file. */

@@ -15,6 +15,7 @@ import { allDescriptors, descriptorsOf, fileAt, isWritable, LockList, locksOf } 
 
 /** A server may have thousands of descriptors. With this pause, the searches take under a hundredth of its time. */
 const PAUSE_MS_PER_DESCRIPTOR = 2
+const MIN_PAUSE_MS = 50
 const WRITER_POLL_MS = 10
 /** A writer locks byte 120 of the index, and each copy that has it open byte 128 (https://sqlite.org/walformat.html#wal_locks). */
 const WRITE_LOCK = /WRITE .* 120 \d+$/m
@@ -114,13 +115,12 @@ export class SecondCopy {
   /** Leaves out a descriptor that only reads, such as that of a watch on macOS. */
   #search(): number[] {
     const index = this.#index
-    if (!index) return []
-    const among = allDescriptors()
+    const among = index ? allDescriptors() : []
     const found = descriptorsOf(index, { among }).filter(isWritable)
     if (found.length > 1) return found
     this.forget()
     this.#own = found[0] === undefined ? undefined : new LockList(found[0])
-    this.#searchAt = performance.now() + PAUSE_MS_PER_DESCRIPTOR * among.length
+    this.#searchAt = performance.now() + Math.max(MIN_PAUSE_MS, PAUSE_MS_PER_DESCRIPTOR * among.length)
     return found
   }
 

@@ -76,7 +76,7 @@ export function isStatementTimeout(error: unknown): boolean {
   return codeOf(error) === '57014'
 }
 
-export function isPermissionDenied(error: unknown): error is Error {
+export function isPermissionDenied(error: unknown): boolean {
   return codeOf(error) === '42501'
 }
 

@@ -51,7 +51,7 @@ async function search(read: Read, key: string, { limit, after }: Page): Promise<
 }
 
 async function count(read: Read, key: string, after?: string): Promise<number> {
-  const readRest: Read = (page) => read({ ...(after !== undefined && { after }), ...page })
+  const readRest: Read = (page) => read({ ...(after !== undefined && { after }), ...page, withoutPayloads: true })
   let total = 0
   for await (const page of pages(readRest)) total += page.filter((message) => message.key === key).length
   return total

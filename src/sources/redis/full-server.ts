@@ -1,5 +1,5 @@
 /**
- * Lets the outcomes of all queues yield when the server has refused an enqueue for lack of memory.
+ * Lets the outcomes and the indexes of listings of all queues yield when the server has refused an enqueue for lack of memory.
  *
  * A queue checks its outcomes only during its own calls. So those of a quiet queue would otherwise keep new messages out for an hour.
  */

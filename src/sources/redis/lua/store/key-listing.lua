@@ -1,10 +1,18 @@
 -- Lists the ready or the delayed messages of one key, in a queue whose keys take turns.
 --
 -- `:keyed` has the ready ones. `:deferred` has the delayed ones, by key and arrival. The first listing builds that index, so that no
--- other queue pays for it. These fields of `:queue` say how far it is:
+-- other queue pays for it. It must not take the room of messages. So a crowded server has none, and an unused one goes.
+-- These fields of `:queue` say how far it is:
 --
---   hasDeferred    each move keeps the index up to date
---   deferredFrom   a build runs, and has come to this entry of `:delayed`
+--   hasDeferred      each move keeps the index up to date
+--   deferredFrom     a build runs, and has come to this entry of `:delayed`
+--   deferredReadAt   the last listing. 0.18.0 does not note its listings
+
+local UNUSED_MS = 86400000
+local MAX_BUILD_MS = 60000
+-- About what Redis takes for an entry.
+local ENTRY_BYTES = 160
+local FREED_AT_ONCE = 50000
 
 local function index_of(queue) return QueueStore.key_for(queue, 'deferred') end
 
@@ -19,8 +27,28 @@ end
 
 function KeyListing.forget_index(queue)
   call('UNLINK', index_of(queue))
-  call('HDEL', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom')
+  call('HDEL', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom', 'deferredReadAt')
   if queue.keyIndex then queue.keyIndex.hasDeferred = nil end
+end
+
+local function has_room(queue)
+  local missing = call('ZCARD', queue[DELAYED_KEY]) - call('ZCARD', index_of(queue))
+  return not Outcomes.is_server_crowded(missing * ENTRY_BYTES)
+end
+
+-- Deletes the index if it is unused or has no room, and returns whether it has. `isFull`: the server has refused an enqueue.
+function KeyListing.tidy_index(queue, isFull)
+  local hasIndex, isBuilding, readAt = unpack(call('HMGET', queue[QUEUE_KEY], 'hasDeferred', 'deferredFrom', 'deferredReadAt'))
+  if not hasIndex then return false end
+  if not readAt then call('HSET', queue[QUEUE_KEY], 'deferredReadAt', now) end
+  local unusedMs = now - (tonumber(readAt) or now)
+  -- 0.18.0 would begin its build again and again.
+  local mayStay = unusedMs < UNUSED_MS and (isBuilding and unusedMs < MAX_BUILD_MS or has_room(queue))
+  if mayStay and not isFull then return false end
+  -- `UNLINK` frees the memory only later, and the enqueue tries again now.
+  if isFull then call('ZREMRANGEBYRANK', index_of(queue), 0, FREED_AT_ONCE) end
+  KeyListing.forget_index(queue)
+  return true
 end
 
 -- The server may have evicted the index.
@@ -45,6 +73,7 @@ end
 
 -- Returns whether the index can serve the page.
 local function prepare_index(queue)
+  call('HSET', queue[QUEUE_KEY], 'deferredReadAt', now)
   local from = call('HGET', queue[QUEUE_KEY], 'deferredFrom')
   if from then return build_page(queue, cmsgpack.unpack(from)) end
   if KeyIndex.of(queue).hasDeferred and is_complete(queue) then return true end
@@ -58,6 +87,10 @@ function KeyListing.list_of_key(queue, args)
   local set, after = QueueStore.set_of(args.state), Wire.attachment(args.after.member)
   -- The index would not expire with an ephemeral queue.
   if not QueueStore.has(queue, HAS_KEY_QUEUES) or set == DELAYED_KEY and QueueStore.has(queue, IS_EPHEMERAL) then
+    return { state = 'unindexed' }
+  end
+  if set == DELAYED_KEY and not has_room(queue) then
+    KeyListing.forget_index(queue)
     return { state = 'unindexed' }
   end
   if set == DELAYED_KEY and not prepare_index(queue) then return { state = 'indexing' } end

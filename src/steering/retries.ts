@@ -18,8 +18,6 @@ interface Reading {
   /** The most retries to choose. */
   readonly limit?: number
   readonly grouping?: Grouping
-  /** Whether the sample of a group needs its payload. */
-  readonly withPayloads?: boolean
 }
 
 export interface ChosenRetries {
@@ -36,7 +34,7 @@ export interface ChosenRetries {
 
 /** Reads until the end, the limit, or the bound of the scan. */
 export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Reading): Promise<ChosenRetries> {
-  const { limit = Number.POSITIVE_INFINITY, grouping, withPayloads } = reading
+  const { limit = Number.POSITIVE_INFINITY, grouping } = reading
   const groups = new ErrorGroups<StoredRetry>(grouping ?? { maxGroups: 0 })
   // A retry that becomes due or fails again during the listing comes a second time.
   const [chosen, others] = [new Map<string, SeenRetry>(), new Map<string, boolean>()]
@@ -50,7 +48,7 @@ export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Re
   }
   let next = reading.after
   do {
-    const wanted = { after: next, limit: limit - chosen.size, withoutPayloads: !withPayloads }
+    const wanted = { after: next, limit: limit - chosen.size, withoutPayloads: true }
     const page = await scan.read<StoredRetry>('retries', wanted)
     page.items.forEach(offer)
     next = page.next

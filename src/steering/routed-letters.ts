@@ -52,7 +52,7 @@ export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, 
   const stats = await scan.stats()
   for (const state of ['claimed', 'delayed', 'ready'] as const) {
     if (stats[state] > 0 && (await scan.open.request((driver) => beginsWithLetter(driver, state))))
-      for await (const stored of scan.messagesIn(state, stats[state])) offerRouted(groups, scan, stored, filter)
+      for await (const stored of scan.messagesIn(state, stats[state], true)) offerRouted(groups, scan, stored, filter)
   }
 }
 
@@ -64,13 +64,13 @@ export async function groupLettersOf(
   filter: ErrorFilter,
 ): Promise<void> {
   for (const state of LETTER_STATES)
-    for await (const stored of scan.messagesIn(state, 0)) {
+    for await (const stored of scan.messagesIn(state, 0, true)) {
       if (originIn(scan.open.name, stored)?.queue === home) offerRouted(groups, scan, stored, filter)
       else scan.passOver(stored)
     }
 }
 
-/** Groups the chosen letters whose home or whose holder is the queue `name`, in all holders. Either id of a letter chooses it. */
+/** Groups the chosen letters whose home or whose holder is the queue `name`, in all holders. Either id of a letter chooses it, and only then does `show` get its payload. */
 export async function groupByHolder<Sample>(
   backend: Backend,
   name: string,
@@ -79,7 +79,7 @@ export async function groupByHolder<Sample>(
   show: (letter: HeldLetter) => Sample,
 ): Promise<Map<string, RoutedGroups<Sample>>> {
   const holders = new Map<string, RoutedGroups<Sample>>()
-  for await (const letter of followLetters(backend, name)) {
+  for await (const letter of followLetters(backend, name, choice.id === undefined)) {
     const { holder, key, origin, enqueuedAt } = letter
     if ([letter.id, origin.id].some((id) => fitsChoice({ id, key, reason: origin.reason }, choice)))
       holders.getOrInsertComputed(holder, () => new RoutedGroups(grouping)).add(origin, enqueuedAt, show(letter))

@@ -134,6 +134,14 @@ export class Scan {
     return found ? [this.hidePayloads ? withoutQuotes(found) : found] : []
   }
 
+  /** Adds its payload to a message that was read without it, unless the message has gone since. */
+  async withPayload(stored: Stored): Promise<Stored> {
+    const found = await this.open.request((driver) => driver.inspect(stored.id, { isBrief: true }), {
+      signal: this.signal,
+    })
+    return found ? { ...stored, bytes: found.bytes } : stored
+  }
+
   /** Reads the last few of the `unread` dead letters, in the order of their deaths. */
   async newestDeadLetters(unread: number): Promise<Stored[]> {
     const limit = Math.min(unread, NEWEST_LETTERS, this.#pageSize)

@@ -2,22 +2,17 @@
  * Counts all routed letters of one holder by their home, again and again.
  *
  * A diagnosis reads only the first messages of a queue, and the letters of one home may stand behind those of all others. No store finds
- * messages by a header. So a pass reads the whole holder, and goes on beside the polls if that takes long.
+ * messages by a header. So the first pass reads the whole holder, and goes on beside the polls if that takes long. `recount.ts` keeps
+ * the later ones short.
  */
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { Backend, QueueStats } from '../../contract/driver/driver.ts'
-import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
 import { type Clock, clockOf } from '../../contract/runtime/clock.ts'
 import { onDriver } from '../store/reader.ts'
-import { LETTER_STATES, type LetterState } from './routed.ts'
-import { type HeldLetters, LetterTally, lengthOf } from './seen.ts'
+import { Recount } from './recount.ts'
+import { type HeldLetters, lengthOf } from './seen.ts'
 
 /** The pause after a pass is so many times as long as the pass. */
 const REST_FACTOR = 4
-const FIRST_PAGE = 25
-const MAX_PAGE = 500
-/** etcd fetches all payloads of a page, so only small payloads get long pages. */
-const PAGE_BYTES = 1_048_576
 
 export interface Census extends HeldLetters {
   /** The holder has changed since these letters were read. */
@@ -38,11 +33,12 @@ export class LetterCensus {
   readonly #clock: Clock
   /** The sample, until a pass has ended. */
   #known: (Sampled & { readonly held: HeldLetters }) | undefined
-  #pass: { readonly tally: LetterTally; readonly ended: Promise<void> } | undefined
+  #pass: Promise<void> | undefined
+  #count = new Recount()
   #stats: QueueStats | undefined
   #error: unknown
   #restsUntil = 0
-  #isClosed = false
+  readonly #closing = new AbortController()
 
   constructor(backend: Backend, name: string) {
     this.backend = backend
@@ -54,7 +50,7 @@ export class LetterCensus {
   get result(): Census | undefined {
     const known = this.#known
     if (!known || !this.#stats) return undefined
-    const growing = !known.held.isWhole && this.#pass?.tally.result(false)
+    const growing = !known.held.isWhole && this.#pass && this.#count.tally.result(false)
     const held = growing && growing.byHome.size >= known.held.byHome.size ? growing : known.held
     return { ...held, isOutdated: !isSame(known.stats, this.#stats), error: this.#error }
   }
@@ -65,49 +61,38 @@ export class LetterCensus {
     this.#stats = stats
     if (!held || lengthOf(stats) === 0) {
       this.#known = undefined
+      if (!this.#pass) this.#count = new Recount()
       return undefined
     }
     if (!this.#known || (held.isWhole && isSame(sampled.stats, stats))) this.#known = { held, stats: sampled.stats }
     const isCurrent = this.#known.held.isWhole && isSame(this.#known.stats, stats)
-    if (!isCurrent && !this.#pass && this.#clock.now() >= this.#restsUntil) {
-      const tally = new LetterTally()
-      this.#pass = { tally, ended: this.#run(tally, stats) }
-    }
-    return this.#pass?.ended
+    if (!isCurrent && this.#clock.now() >= this.#restsUntil) this.#pass ??= this.#run(stats)
+    return this.#pass
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true
-    await this.#pass?.ended
+    this.#closing.abort()
+    await this.#pass
   }
 
-  async #run(tally: LetterTally, stats: QueueStats): Promise<void> {
+  async #run(stats: QueueStats): Promise<void> {
     const beganAt = this.#clock.now()
+    const { signal } = this.#closing
     try {
       await onDriver(this.backend, this.name, async (driver) => {
-        for (const state of LETTER_STATES) if (stats[state] > 0) await this.#read(driver, state, tally)
+        if (await this.#count.update(driver, stats, signal)) return
+        this.#count = new Recount()
+        await this.#count.update(driver, stats, signal)
       })
-      this.#known &&= { held: tally.result(true), stats }
+      this.#known &&= { held: this.#count.tally.result(true), stats }
       this.#error = undefined
     } catch (error) {
+      this.#count = new Recount()
       this.#error = error
     }
     const now = this.#clock.now()
     this.#restsUntil = now + REST_FACTOR * (now - beganAt)
     this.#pass = undefined
-  }
-
-  async #read(driver: WholeDriver, state: LetterState, tally: LetterTally): Promise<void> {
-    let page: { limit: number; after?: string } = { limit: FIRST_PAGE }
-    for (let pages = 1; !this.#isClosed; pages += 1) {
-      const { items, next } = await (state === 'dead' ? driver.deadLetters(page) : driver.list(state, page))
-      tally.add(items)
-      if (next === undefined) return
-      const largest = Math.max(1, ...items.map(({ bytes }) => bytes.byteLength))
-      page = { limit: Math.min(MAX_PAGE, Math.ceil(PAGE_BYTES / largest)), after: next }
-      // Memory and SQLite answer without a tick of the event loop, and requests need one.
-      if (pages > 1) await yieldToEventLoop()
-    }
   }
 }
 

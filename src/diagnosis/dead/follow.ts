@@ -6,6 +6,7 @@ import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.ts'
 import { lettersIn, type RoutedLetter } from '../../queue/routed-letters.ts'
 import type { Queue } from '../../queue.ts'
 import { openQueue } from '../open.ts'
+import { onDriver } from '../store/reader.ts'
 import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbidden } from './routed.ts'
 
 export { asDeadLetter } from '../../queue/routed-letters.ts'
@@ -14,13 +15,18 @@ export { asDeadLetter } from '../../queue/routed-letters.ts'
 export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }
 
 /** Lists the letters whose home or whose holder is the queue `name`. */
-export async function* followLetters(backend: Backend, name: string): AsyncGenerator<HeldLetter, undefined> {
+export async function* followLetters(
+  backend: Backend,
+  name: string,
+  withoutPayloads: boolean,
+): AsyncGenerator<HeldLetter, undefined> {
   for (const holder of await findHolders(backend)) {
     const { queue, settings } = await openQueue(backend, holder)
     try {
       for await (const letters of lettersIn(
         openQueueOf(queue) as OpenQueue<unknown>,
         holder === name ? undefined : name,
+        { withoutPayloads },
       ))
         for (const letter of letters)
           if (letter.origin.queue !== holder) yield { ...letter, holder, codec: settings.codec }
@@ -30,14 +36,18 @@ export async function* followLetters(backend: Backend, name: string): AsyncGener
   }
 }
 
-/** Finds the first of those letters that fits, and that is a whole message. */
+/** Finds the first of those letters that fits, and that is a whole message. `fits` gets a payload only if it `readsPayloads`. */
 export async function findMoved(
   backend: Backend,
   name: string,
   fits: (letter: HeldLetter) => boolean,
+  { readsPayloads = false } = {},
 ): Promise<HeldLetter | undefined> {
-  for await (const letter of followLetters(backend, name))
-    if (letter.origin.part === undefined && fits(letter)) return letter
+  for await (const letter of followLetters(backend, name, !readsPayloads)) {
+    if (letter.origin.part !== undefined || !fits(letter)) continue
+    const whole = await onDriver(backend, letter.holder, (driver) => driver.inspect(letter.id, { isBrief: true }))
+    return { ...letter, bytes: whole?.bytes ?? letter.bytes }
+  }
   return undefined
 }
 

@@ -37,29 +37,64 @@ const MAX_HOMES = 1_000
 /** The error and the key of a finding are those of so many letters. */
 const LATEST = 25
 
+/** How many letters of each home one `add` has counted. */
+export type Counted = ReadonlyMap<string, number>
+
+interface Home {
+  count: number
+  latest: (Failed & { readonly among: Counted })[]
+  /** No letter that `latest` has had no room for is newer. */
+  omittedAt: number
+}
+
 /** Counts letters by their home, in bounded memory. */
 export class LetterTally {
   hasLetters = false
   #hasAllHomes = true
-  readonly #homes = new Map<string, { count: number; latest: Failed[] }>()
+  readonly #homes = new Map<string, Home>()
 
-  add(seen: readonly Seen[]): void {
+  /** False if removals have made room for a letter or a home that it has left out before. */
+  get knowsLatest(): boolean {
+    const isKnown = ({ count, latest, omittedAt }: Home): boolean =>
+      count === latest.length || (latest[LATEST - 1]?.at ?? -Infinity) >= omittedAt
+    return this.#homes.values().every(isKnown) && (this.#hasAllHomes || this.#homes.size === MAX_HOMES)
+  }
+
+  add(seen: readonly Seen[]): Counted {
     const letters = seen.flatMap(failureOf)
     this.hasLetters ||= letters.length > 0
     const whole = letters.filter(({ part }) => part === undefined)
-    for (const [home, ofHome] of Map.groupBy(whole, ({ queue }) => queue)) {
-      const { count = 0, latest = [] } = this.#homes.get(home) ?? {}
-      if (count === 0 && this.#homes.size === MAX_HOMES) this.#hasAllHomes = false
-      else {
-        const sorted = [...latest, ...ofHome].sort((one, other) => other.at - one.at)
-        this.#homes.set(home, { count: count + ofHome.length, latest: sorted.slice(0, LATEST) })
+    const among = new Map<string, number>()
+    for (const [name, added] of Map.groupBy(whole, ({ queue }) => queue)) {
+      if (!this.#homes.has(name) && this.#homes.size === MAX_HOMES) {
+        this.#hasAllHomes = false
+        continue
       }
+      const home = this.#homes.getOrInsert(name, { count: 0, latest: [], omittedAt: -Infinity })
+      const sorted = [...home.latest, ...added.map((letter) => ({ ...letter, among }))]
+      sorted.sort((one, other) => other.at - one.at)
+      home.count += added.length
+      home.latest = sorted.slice(0, LATEST)
+      home.omittedAt = Math.max(home.omittedAt, sorted[LATEST]?.at ?? -Infinity)
+      among.set(name, added.length)
+    }
+    return among
+  }
+
+  /** Undoes one `add`. */
+  remove(counted: Counted): void {
+    for (const [name, count] of counted) {
+      const home = this.#homes.get(name) as Home
+      home.count -= count
+      home.latest = home.latest.filter(({ among }) => among !== counted)
+      if (home.count === 0) this.#homes.delete(name)
     }
   }
 
   result(hasReadAll: boolean): HeldLetters {
-    const homes = [...this.#homes].map(([home, { count, latest }]) => {
-      return [home, { count, latest: summarize(latest, count > latest.length) as Failures }] as const
+    const homes = [...this.#homes].flatMap(([home, { count, latest }]) => {
+      const failures = summarize(latest, count > latest.length)
+      return failures ? [[home, { count, latest: failures }] as const] : []
     })
     return { byHome: new Map(homes), isWhole: hasReadAll && this.#hasAllHomes }
   }

@@ -16,6 +16,7 @@ import type { QueueStore } from '../lifecycle/queue-store.ts'
 import { findRetry, pageOfRetries } from '../lifecycle/retries.ts'
 import type { Database } from './connection/database.ts'
 import { WAITS_FOR_RETRY } from './sql/tables.ts'
+import type { ExactSet } from './working-set/exact-set.ts'
 import { fromText, toText } from './working-set/rows.ts'
 
 interface FoundRetry extends SeenRetry {
@@ -70,6 +71,7 @@ export function readRetries(queue: QueueStore, found: readonly FoundRetry[], pag
     .slice(0, limit)
     .flatMap((retry) => findRetry(queue, retry) ?? [])
     .filter(({ state }) => state === page.state)
+  if (page.withoutPayloads) (queue as ExactSet).loadIdsBriefly()
   const last = found.length > limit && found[limit - 1]
   return { ...(last && { next: `${last.dueAt}:${last.arrival}` }), ...pageOfRetries(queue, retries, page) }
 }

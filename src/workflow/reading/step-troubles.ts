@@ -123,7 +123,9 @@ class StepReader {
     const waits = await this.#outages.getOrInsertComputed(queue, async () => {
       const stats = await this.#statsOf(queue)
       const head = async (state: StoredMessage['state'], count: number) =>
-        count > 0 ? (await this.#request(queue, (driver) => driver.list(state, { limit: HEAD }))).items : []
+        count > 0
+          ? (await this.#request(queue, (driver) => driver.list(state, { limit: HEAD, withoutPayloads: true }))).items
+          : []
       const claims = await head('claimed', stats.claimed)
       // A worker that calls its handler for new messages is held up by no outage.
       if (stats.paused || !claims.every(outageOf)) return []

@@ -29,10 +29,17 @@ export function groupDeadLetters(
       ? groupLiveRouted(routed, scan, { text })
       : groupLettersOf(origin, routed, scan, { text }))
     const isCut = scan.isSpent
-    const homes = routed.homes.map(({ home, areRows, letters }) => {
+    const homes = await Array.fromAsync(routed.homes, async ({ home, areRows, letters }) => {
       // A scan that is cut has not met the newest routed letter.
       const diedUntil = Math.max(letters.lastAt, isCut ? Date.now() : 0)
-      return { origin: home, areRows, count: letters.count, isCut, diedUntil, ...largestOf(letters, view) }
+      return {
+        origin: home,
+        areRows,
+        count: letters.count,
+        isCut,
+        diedUntil,
+        ...(await largestOf(letters, scan, view)),
+      }
     })
     const isRoutingCut = homes.length === MAX_ROWS || (isCut && (origin !== undefined || homes.length > 0))
     return { ...own, ...(homes.length > 0 && { routed: homes }), ...(isRoutingCut && { isRoutingCut }) }
@@ -50,15 +57,21 @@ async function groupOwn(scan: Scan, view: View, routed: RoutedGroups<Stored>, te
     diedUntil = Math.max(diedUntil, letter.deadAt)
     offerRouted(routed, scan, letter, { text })
   }
-  const reading = { grouping: ALL_GROUPS, withPayloads: true, onRead }
+  const reading = { grouping: ALL_GROUPS, onRead }
   const { groups } = await chooseLetters(scan, dead, { contains: text }, reading)
-  return { ...largestOf(groups, view), searched, total: Math.max(dead, searched), diedUntil }
+  return { ...(await largestOf(groups, scan, view)), searched, total: Math.max(dead, searched), diedUntil }
 }
 
-function largestOf(letters: ErrorGroups<Stored>, view: View): Pick<DeadGroups, 'groups' | 'ungrouped'> {
+/** An open tab repeats the scan all day. So it fetches only the payloads that it shows. */
+async function largestOf(
+  letters: ErrorGroups<Stored>,
+  scan: Scan,
+  view: View,
+): Promise<Pick<DeadGroups, 'groups' | 'ungrouped'>> {
   const { groups: largest, ...rest } = letters.largest(MAX_ROWS)
-  const groups = largest.map(({ error, count, firstAt, lastAt, sample }) => {
-    return { error, count, firstDeadAt: firstAt, lastDeadAt: lastAt, newest: showListed(sample, view) }
+  const groups = await Array.fromAsync(largest, async ({ error, count, firstAt, lastAt, sample }) => {
+    const newest = showListed(await scan.withPayload(sample), view)
+    return { error, count, firstDeadAt: firstAt, lastDeadAt: lastAt, newest }
   })
   return { groups, ...rest }
 }

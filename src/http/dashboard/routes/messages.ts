@@ -63,7 +63,7 @@ export function countKey(context: RouteContext, { key, state = 'ready', after }:
   return shareScan(context, [listing, after], async (scan) => {
     let [count, lastEnqueuedAt] = [0, 0]
     do {
-      const page = await scan.read(state, { after: next, key })
+      const page = await scan.read(state, { after: next, key, withoutPayloads: true })
       const found = page.items.filter((message) => message.key === key)
       count += found.length
       lastEnqueuedAt = Math.max(lastEnqueuedAt, ...found.map(({ enqueuedAt }) => enqueuedAt))

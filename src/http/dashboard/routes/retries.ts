@@ -31,10 +31,11 @@ export const seenRetries: Rule = (value, field) => {
 export function groupRetries(context: RouteContext): Promise<RetryGroups> {
   const read = async (scan: Scan, view: View): Promise<RetryGroups> => {
     const { endedRetriesTotal = 0 } = await scan.stats()
-    const { groups: all, next } = await chooseRetries(scan, {}, { grouping: ALL_GROUPS, withPayloads: true })
+    const { groups: all, next } = await chooseRetries(scan, {}, { grouping: ALL_GROUPS })
     const { groups: largest, ...rest } = all.largest(MAX_ROWS)
-    const groups = largest.map(({ error, count, firstAt, lastAt, sample }) => {
-      return { error, count, firstDueAt: firstAt, lastDueAt: lastAt, example: showListed(sample, view) }
+    const groups = await Array.fromAsync(largest, async ({ error, count, firstAt, lastAt, sample }) => {
+      const example = showListed(await scan.withPayload(sample), view)
+      return { error, count, firstDueAt: firstAt, lastDueAt: lastAt, example }
     })
     return { groups, ...rest, count: all.count, isCut: next !== undefined, endedRetriesTotal }
   }

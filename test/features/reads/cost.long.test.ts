@@ -154,7 +154,6 @@ it.each(['redis', 'postgres'])(
       await store.change()
       const before = store.traffic.fetchedBytes
       await scrape()
-      console.log('scrape', kind, store.traffic.fetchedBytes - before)
       expect(store.traffic.fetchedBytes - before).toBeLessThan(100_000)
     }
   },

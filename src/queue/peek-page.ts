@@ -3,14 +3,13 @@
  */
 
 import type { MessagePage, PageOptions, PageState } from '../contract/api/message-page.ts'
-import type { DeadLetter, QueuedMessage } from '../contract/api/queue.ts'
 import type { Page, Paged } from '../contract/driver/driver.ts'
 import { InvalidOptionError } from '../contract/errors/errors.ts'
 import { requireFeature } from '../contract/settings/settings-checks.ts'
 import { checkOptions, integer, name, oneOf, type Rules } from '../contract/validation/check-options.ts'
 import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { toFinishedMessage } from './history.ts'
-import { pageOfKey } from './key-listing.ts'
+import { pageOfKey, searchKey } from './key-listing.ts'
 import { toDeadLetter, toQueuedMessage } from './listing.ts'
 import { PAGE_SIZE } from './paging.ts'
 
@@ -37,35 +36,39 @@ export async function peekPage<T>(queue: OpenQueue<T>, options: PageOptions): Pr
 async function readPage<T>(queue: OpenQueue<T>, state: PageState, page: Page): Promise<MessagePage<T>> {
   if (state === 'finished') {
     requireFeature(queue.backend, 'history')
-    const found = await queue.call((driver) => driver.finished(page))
-    return { ...found, items: await Promise.all(found.items.map((stored) => toFinishedMessage(queue, stored))) }
+    return shown(await queue.call((driver) => driver.finished(page)), (stored) => toFinishedMessage(queue, stored))
   }
-  const [found, stats] = await Promise.all([
-    state === 'dead' ? readDead(queue, page) : readQueued(queue, state, page),
-    queue.call((driver) => driver.stats()),
-  ])
-  return { ...found, items: [...found.items], total: stats[state] }
+  const withTotal = async <S>(reading: Promise<Paged<S>>) => {
+    const [found, stats] = await Promise.all([reading, queue.call((driver) => driver.stats())])
+    return { ...found, total: stats[state] }
+  }
+  if (state === 'dead') {
+    const found = await withTotal(queue.call((driver) => driver.newestDeadLetters(page)))
+    return shown(found, (stored) => toDeadLetter(queue, stored))
+  }
+  const found = await withTotal(queue.call((driver) => driver.list(state, page)))
+  return shown(found, (stored) => toQueuedMessage(queue, stored))
 }
 
 async function readOfKey<T>(queue: OpenQueue<T>, key: string, state: PageState, page: Page): Promise<MessagePage<T>> {
-  if (state === 'dead' || state === 'finished')
-    throw new InvalidOptionError('peekPage.key', key, `left out beside the state '${state}'`)
-  const { total = 0, ...found } = await pageOfKey(queue, key, state, { ...page, withTotal: true })
-  return { ...found, total, items: await Promise.all(found.items.map((stored) => toQueuedMessage(queue, stored))) }
+  const counted = { ...page, withTotal: true }
+  if (state === 'dead') {
+    const found = await searchKey(queue, key, counted, (driver, part) => driver.newestDeadLetters(part))
+    return shown(found, (stored) => toDeadLetter(queue, stored))
+  }
+  if (state === 'finished') {
+    requireFeature(queue.backend, 'history')
+    const found = await searchKey(queue, key, counted, (driver, part) => driver.finished({ ...part, key }))
+    return shown(found, (stored) => toFinishedMessage(queue, stored))
+  }
+  return shown(await pageOfKey(queue, key, state, counted), (stored) => toQueuedMessage(queue, stored))
 }
 
-async function readDead<T>(queue: OpenQueue<T>, page: Page): Promise<Paged<DeadLetter<T>>> {
-  const found = await queue.call((driver) => driver.newestDeadLetters(page))
-  return { ...found, items: await Promise.all(found.items.map((stored) => toDeadLetter(queue, stored))) }
-}
-
-async function readQueued<T>(
-  queue: OpenQueue<T>,
-  state: QueuedMessage<T>['state'],
-  page: Page,
-): Promise<Paged<QueuedMessage<T>>> {
-  const found = await queue.call((driver) => driver.list(state, page))
-  return { ...found, items: await Promise.all(found.items.map((stored) => toQueuedMessage(queue, stored))) }
+async function shown<S, M>(
+  { items, total = 0, ...rest }: Paged<S> & { readonly total?: number },
+  show: (stored: S) => Promise<M>,
+): Promise<{ readonly items: M[]; readonly total: number; readonly next?: string }> {
+  return { ...rest, total, items: await Promise.all(items.map(show)) }
 }
 
 /** Wraps a driver's position for a URL. The cursor names its list, because another list would misread the position. */

@@ -8,13 +8,26 @@ it('a key that is undefined shows no messages of other keys', async () => {
   await expect(queue.peekPage({ state: 'ready', key: undefined })).rejects.toThrow('peekPage.key')
 })
 
-it('a page of one key refuses the cursor of another, and the states that have ended', async () => {
+it('a page of one key refuses the cursor of another', async () => {
   const { queue } = memoryQueue()
   await queue.enqueueAll(range(2).map((payload) => ({ payload, key: 'a' })))
   const { next: after } = await queue.peekPage({ state: 'ready', key: 'a', limit: 1 })
   await expect(queue.peekPage({ state: 'ready', key: 'b', after })).rejects.toThrow('peekPage.after')
-  await expect(queue.peekPage({ state: 'dead', key: 'a' })).rejects.toThrow('peekPage.key')
 })
+
+it.each(['dead', 'finished'])(
+  'the %s messages of one key come in pages, newest first, with their total',
+  async (state) => {
+    const { queue } = memoryQueue({ history: {} })
+    await queue.enqueueAll(range(150).map((payload) => ({ payload, key: payload % 70 ? 'b' : 'a' })))
+    for await (const job of queue.source({ until: 'empty' }))
+      await (state === 'dead' ? job.deadLetter('no') : job.ack())
+    const first = await queue.peekPage({ state, key: 'a', limit: 2 })
+    expect(first).toMatchObject({ items: [{ payload: 140 }, { payload: 70 }], total: 3 })
+    const last = await queue.peekPage({ state, key: 'a', limit: 2, after: first.next })
+    expect(last).toEqual({ items: [expect.objectContaining({ payload: 0 })], total: 3 })
+  },
+)
 
 it('ids beside a key list only the messages of that key', async () => {
   const { queue } = memoryQueue()

@@ -9,7 +9,7 @@ export type PageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'
 /** Selects one page of a list. */
 export interface PageOptions<S extends PageState = PageState> {
   readonly state: S
-  /** Lists and counts only the ready, delayed or claimed messages of this key, as in `peek`. */
+  /** Lists and counts only the messages of this key. For dead letters, each page reads the whole list. */
   readonly key?: string
   /** The most messages on the page, from 1 to 100. Default 100. Large payloads make a page shorter. */
   readonly limit?: number | undefined

@@ -6,7 +6,6 @@ import type { RetryOptions } from '../../contract/api/handler.ts'
 import type { RetryMark } from '../../contract/driver/stored-outages.ts'
 import { claimedAtOf } from '../../contract/runtime/clock.ts'
 import { retryMarkOf } from '../../contract/settings/retries.ts'
-import { RecentMap } from '../async/recent-map.ts'
 import type { Command } from './commands.ts'
 import type { StoreClaim } from './store-claim.ts'
 
@@ -35,7 +34,7 @@ export function timeInStore({ claim, queue, sentAt }: StoreClaim, at = queue.clo
 /** The mark of the failures before this claim. A new cursor has left them behind. */
 export function markOf(root: StoreClaim): RetryMark | undefined {
   const { claim, lease, workload } = root
-  const mark = claim.retryMark ?? workload.retryMarks?.get(nameOf(root))
+  const mark = claim.retryMark ?? (workload.retryMarks.size > 0 ? workload.retryMarks.get(nameOf(root)) : undefined)
   return mark && !lease.hasAdvanced ? retryMarkOf(mark, claim.deliveryCount - 1) : undefined
 }
 
@@ -56,12 +55,9 @@ export function withMark(root: StoreClaim, command: Command & { readonly kind: '
 
 /** Stands in for a store that keeps no marks, such as a broker. */
 function remember(root: StoreClaim, command: Command, mark: RetryMark | undefined): void {
-  const { workload, lease } = root
-  if (mark) {
-    workload.retryMarks ??= new RecentMap()
-    workload.retryMarks.set(nameOf(root), mark)
-  } else if (lease.hasAdvanced || (command.kind === 'requeue' && !command.isWait))
-    workload.retryMarks?.delete(nameOf(root))
+  const { retryMarks } = root.workload
+  if (mark) retryMarks.set(nameOf(root), mark)
+  else if (root.lease.hasAdvanced || (command.kind === 'requeue' && !command.isWait)) retryMarks.delete(nameOf(root))
 }
 
 /** `undefined` unless a failure or a refusal ends the claim, and some limit needs to know that. */

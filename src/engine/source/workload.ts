@@ -5,8 +5,10 @@
  *
  * A claim and its handler end separately. A claim stays in the workload until both have.
  */
+
 import type { RetryMark } from '../../contract/driver/stored-outages.ts'
 import type { CancelledError } from '../../contract/errors/errors.ts'
+import { RecentMap } from '../async/recent-map.ts'
 import { YoungSet } from '../async/young-set.ts'
 import type { SettledWork } from '../claim/settled-work.ts'
 import type { StoreClaim } from '../claim/store-claim.ts'
@@ -34,8 +36,8 @@ export class Workload {
   readonly cooldowns = new ConsumerCooldowns(this.#claims)
   /** Takes a further throttle at any time. So a feature that rarely limits claims costs nothing until then. */
   claimant: Claimant | undefined
-  /** Absent until a message has failed whose store keeps no marks: see `claim/limits.ts`. */
-  retryMarks: Map<string, RetryMark> | undefined
+  /** Empty unless the store keeps no marks: see `claim/limits.ts`. */
+  readonly retryMarks = new RecentMap<string, RetryMark>()
   /** When a message with a worker's limits was last acked, by the store's clock. */
   ackedAt = Number.NEGATIVE_INFINITY
   #phase: Phase = 'open'

@@ -241,6 +241,34 @@ describe('under attempts', () => {
   )
 })
 
+describe('a batch of eight', () => {
+  const inBatches = (queue, retry, save) =>
+    runWorker(
+      pipe(queue.source(), retryLater(retry), batch({ size: 8, withinMs: 10 }), mergeMap(save, 1)),
+      until(15 * MINUTE),
+    )
+
+  it('loses only its member that gets a 500, after its attempts', () =>
+    inHours(async (helpers) => {
+      const { queue } = await numbers(helpers, 8)
+      await inBatches(queue, { attempts: 3 }, (rows) => rows.some(({ payload }) => payload === 7) && answer500())
+      expect((await queue.stats()).ackedTotal).toBe(7)
+      expect(await queue.get('7')).toMatchObject({ state: 'dead', attempts: 3 })
+    }))
+
+  it.each(Object.entries({ ...TROUBLES, 429: () => later(MINUTE) }))(
+    'gets no call after its forMs in an endless %s',
+    (_, fail) =>
+      inHours(async (helpers) => {
+        const { queue } = await numbers(helpers, 8)
+        const calledAt: number[] = []
+        await inBatches(queue, { forMs }, () => calledAt.push(now()) && fail())
+        expect((await queue.stats()).dead).toBe(8)
+        expect(calledAt.at(-1) - calledAt[0]).toSatisfy((ms) => ms > forMs / 2 && ms < forMs + SECOND)
+      }),
+  )
+})
+
 it.each([
   [{ attempts: 2 }, { attempts: 4 }, 4],
   [{ attempts: 9 }, { attempts: 2 }, 2],

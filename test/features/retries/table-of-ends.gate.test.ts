@@ -68,7 +68,7 @@ const WAYS = {
   'a bug, then a pause': { call: bug, pauseAt: 5.5, says: /no template/, counts: true, attempts: dead(3, 2), forMs: dead(6, 12), ttlMs: dead(6, 12) },
   'a 500, then a pause': { call: status(500), pauseAt: 5.5, says: /500/, isUnclear: true, attempts: dead(3, 2), forMs: dead(undefined, 12), ttlMs: BY_STORE },
   // No call has reached the service, so the next one is no retry.
-  'an outage, then a pause': { call: down, pauseAt: 5.5, needs: 'no work before the call', says: /fetch failed/, attempts: DONE, forMs: DONE, ttlMs: BY_STORE },
+  'an outage, then a pause': { call: down, pauseAt: 5.5, says: /fetch failed/, attempts: DONE, forMs: DONE, ttlMs: BY_STORE },
   'a RetryAfter, then a pause': { call: later(MINUTE), pauseAt: 5.5, says: /retry/i, attempts: DONE, forMs: dead(6, 12), ttlMs: dead(6, 12) },
   // The first call comes 11 minutes after the enqueue. That time is no business of `forMs`.
   'a backlog, then a bug': { call: bug, backlog: 11, says: /no template/, attempts: dead(3, 2), forMs: dead(10, 9) },
@@ -80,6 +80,18 @@ const WAYS = {
   // The second call begins in time, and a deploy stops it at minute 10.
   'a bug, then a stop': { call: (job) => (job.attempt === 1 ? bug() : Promise.race([wait(LIMIT_MS), untilAborted(job)])), stopAt: 10, ...NO_END },
 }
+
+/** The other ways differ from these only by their error, or by what happens in the store. No shape has a part in that. */
+const WAYS_OF_SHAPES = [
+  'a bug',
+  'a refused connection',
+  'a 500',
+  'a timeout',
+  'a RetryAfter of a minute',
+  'a RetryAfter in its lane',
+  'a new cursor, then a bug',
+  'a bug, then a stop',
+]
 
 const asHandler = (jobs, call, options) => jobs.runWorker(call, options)
 
@@ -103,8 +115,8 @@ async function asLoop(jobs, call, { retry, deadLetter: route, signal, onFailure 
 }
 
 const SHAPES = {
-  'a handler without a route': { work: asHandler, hasNoRoute: true },
-  'a handler': { work: asHandler },
+  'a handler without a route': { work: asHandler, hasNoRoute: true, playsAll: true },
+  'a handler': { work: asHandler, playsAll: true },
   'a stage before the policies': {
     work: asPipeline((call, policies, step) => [
       mapPayload((_, job) => call(job), step),
@@ -121,7 +133,7 @@ const SHAPES = {
   },
   'a split': {
     work: asPipeline((call, policies, step) => [...policies, flatMapPayload((mail) => [mail]), mergeMap(call, step)]),
-    lacks: ['cursors', 'no work before the call'],
+    lacks: ['cursors'],
     isSplit: true,
   },
   'a loop': { work: asLoop, lacks: ['timeouts'] },
@@ -178,7 +190,8 @@ async function play(shape, way, { retry, ttlMs }) {
 }
 
 function rowsOf(shape) {
-  const ways = Object.entries(WAYS).filter(([, way]) => !shape.lacks?.includes(way.needs))
+  const names = shape.playsAll ? Object.keys(WAYS) : WAYS_OF_SHAPES
+  const ways = names.map((name) => [name, WAYS[name]]).filter(([, way]) => !shape.lacks?.includes(way.needs))
   const rows = ways.flatMap(([name, way]) => Object.keys(LIMITS).map((limit) => ({ name, way, limit })))
   // Under a given `maxDeliveries`, a `ttlMs` ends no retry.
   return rows.filter(({ way, limit }) => way[limit] && !(shape.isStep && way.counts && limit === 'ttlMs'))

@@ -329,11 +329,11 @@ describe('isLastAttempt', () => {
       const stop = new AbortController()
       async function send({ payload, isLastAttempt }) {
         flags[payload].push(isLastAttempt)
-        await pass(500).then(bug)
+        await pass(10 * SECOND).then(bug)
       }
       const options = { ...quiet, signal: stop.signal, handleSignals: false, publishReports: false }
-      const working = queue.runWorker(send, { ...options, concurrency: 20, retry: { forMs: MINUTE } })
-      await pass(2 * MINUTE).then(() => stop.abort())
+      const working = queue.runWorker(send, { ...options, concurrency: 20, retry: { forMs } })
+      await pass(forMs + MINUTE).then(() => stop.abort())
       await working
       expect((await queue.stats()).dead).toBe(20)
       for (const each of flags) expect(each.indexOf(true)).toBe(each.length - 1)

@@ -46,9 +46,9 @@ const PARTS: readonly (readonly [name: string, test: Test, kinds: readonly Kind[
   ['due retries', testDueRetries, ALL_KINDS, versions.WITH_DUE_RETRIES],
 ]
 
-export function testParts(written: Written, isChosen: (release: string) => boolean): void {
+export function testParts(written: Written, isChosen: (release: string, kind: Kind) => boolean): void {
   for (const [name, test, kinds, releases] of PARTS)
-    for (const release of releases.filter(isChosen))
-      for (const kind of kinds)
+    for (const release of releases)
+      for (const kind of kinds.filter((each) => isChosen(release, each)))
         describe(`${name} on ${kind}, in a store of ${release}`, () => test(written, kind, release))
 }

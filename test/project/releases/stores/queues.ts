@@ -78,6 +78,7 @@ export function testRetrier(written: Written, _: Kind, release: string): void {
     expect(stored).toMatchObject({ id: 'retried', attempt: 2 })
     const next = queue.receive()
     await stored.requeue({ delayMs: 1 })
+    await (await next).ack()
     expect(await next).toMatchObject({ id: 'retried', attempt: 3 })
   })
 }

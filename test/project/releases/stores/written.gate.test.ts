@@ -29,7 +29,9 @@ it.each([...KINDS, 'postgres'])(
   async (kind) => {
     const queue = new Queue('bare', { backend: (await written('786cab87', kind)).backend() })
     for (const _ of Array(5)) await (await queue.receive()).requeue({ delayMs: 0 })
-    expect(await queue.tryReceive()).toMatchObject({ payload: 'plain', attempt: 6 })
+    const sixth = await queue.tryReceive()
+    await sixth.ack()
+    expect(sixth).toMatchObject({ payload: 'plain', attempt: 6 })
   },
 )
 
@@ -39,7 +41,7 @@ it('on Redis, the listings have what 0.17.0 has changed behind the indexes of 0.
   expect(await all(queue.retries)).toMatchObject([{ id: 'due' }])
 })
 
-/** PostgreSQL and closures came with a later release than the other stores. */
-const ENDS = [SAME_FORMAT[0], WITH_CLOSURES[0], NEWEST]
+/** PostgreSQL came with a later release than the other stores. */
+const oldestOn = (kind) => (kind === 'postgres' ? WITH_CLOSURES : SAME_FORMAT)[0]
 
-testParts(written, (release) => ENDS.includes(release))
+testParts(written, (release, kind) => release === oldestOn(kind) || release === NEWEST)

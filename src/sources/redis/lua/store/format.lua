@@ -3,7 +3,7 @@
 -- A release before 0.18.0 has kept neither `:failed` nor `:deferred`, and the fields of its sessions lack the second dot.
 -- The next listing builds these indexes again.
 local function void_old_indexes(queue)
-  KeyListing.forget_index(queue)
+  if call('HGET', queue[QUEUE_KEY], 'hasDeferred') then KeyListing.forget_index(queue) end
   local cursor, fields = '0', nil
   repeat
     cursor, fields = unpack(call('HSCAN', queue[QUEUE_KEY], cursor, 'MATCH', 'a:?[^.]*', 'COUNT', MAX_PER_OPERATION))

@@ -1,4 +1,4 @@
-/** The last release drops a message that expires in an outage, and leaves no dead letter to a worker. It shares a queue with today's code. */
+/** The last release shares a queue with today's code, and each ends the messages whose deadlines the other has begun. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { served } from '../../../support/http/client.ts'
@@ -80,19 +80,6 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last
     await until('the message expires', async () => (await today.stats()).delayed === 0)
     await old.ask('call', 'q', 'retry', 'a')
     expect(await endByOld({ kind: 'ack' })).toBe('a')
-  })
-
-  it("that release keeps the dead letter of a message that today's worker has sent back in an outage", async () => {
-    const { today, old, backend } = share(kind, { whenExpired: 'dead-letter' })
-    await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
-    const driver = backend.open('q', { async close() {} })
-    const token = (seq: number) => ({ session: 'new', seq, floor: seq })
-    const [claim] = (await driver.claim({ token: token(1), max: 1, leaseMs: HOUR_MS, take: false, consumer: 'new' }))
-      .claims
-    const outage = { ...OUTAGE.outage, error: 'Outage: 503', awaitsWorker: true }
-    await driver.settle([{ ...OUTAGE, outage, delayMs: HOUR_MS, id: 'a', token: claim.token }], token(2))
-    await driver.close()
-    await until('that release has expired it', async () => (await old.ask('call', 'q', 'stats')).dead === 1)
   })
 
   it.skipIf(kind === 'etcd')('a key with several places loses no message, whoever fails or acks it', async () => {

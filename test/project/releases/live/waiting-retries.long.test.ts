@@ -1,4 +1,4 @@
-/** The last release knows no retry that is due, and shares a queue with a process that lists them. */
+/** The last release shares a queue with a process that lists its retries. */
 import { Queue } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { all } from '../../../support/releases/stores/expectations.ts'

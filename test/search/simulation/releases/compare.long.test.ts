@@ -23,7 +23,7 @@ describe('a change that is planted in the last release is reported, in spite of 
   it.each([
     {
       change: 'a backoff is 1 % longer',
-      planted: { file: 'src/engine/failure/decide.ts', changes: { 'baseMs = 1_000,': 'baseMs = 1_010,' } },
+      planted: { file: 'src/engine/delivery/failure/decide.ts', changes: { 'baseMs = 1_000,': 'baseMs = 1_010,' } },
       subject: 'programs',
       line: /^pipeline \d+: calledAt/,
     },

@@ -76,6 +76,7 @@ function newMarkOf(root: StoreClaim, command: Command): RetryMark | undefined {
     after,
     ...(error && { error }),
     ...(isUntried && { isUntried }),
+    ...(root.hasFailedInOutage && { isInOutage: true }),
     ...(holdsUp && { isAwaited: true }),
     ...(limits.attempts < NONE && { attempts: limits.attempts }),
     ...(limits.forMs < Number.MAX_SAFE_INTEGER && { forMs: Math.ceil(limits.forMs) }),

@@ -171,13 +171,33 @@ describe("a RetryAfter that outlasts a ttlMs under a named 'drop'", () => {
 describe('under attempts', () => {
   const retry = { attempts: 3 }
 
-  it('two minutes of 500s burn no backlog', () =>
+  async function backlogOf(helpers, length: number, keys: number) {
+    const { queue } = await numbers(helpers, 0, keys ? { perKey: {} } : {})
+    await queue.enqueueAll(upTo(length).map((payload) => ({ payload, ...(keys && { key: `k${payload % keys}` }) })))
+    return queue
+  }
+
+  it.each([0, 1, 3, 30])('two minutes of 500s burn no backlog of %i keys', (keys) =>
     inHours(async (helpers) => {
-      const { queue } = await numbers(helpers, 100)
+      const queue = await backlogOf(helpers, 100, keys)
       const send = () => wait(100).then(() => now() < 2 * MINUTE && answer500())
-      await queue.runWorker(send, { ...until(5 * MINUTE), retry, concurrency: 4 })
+      await queue.runWorker(send, { ...until(10 * MINUTE), retry, concurrency: 4 })
       expect((await queue.stats()).ackedTotal).toBeGreaterThanOrEqual(97)
-    }))
+    }),
+  )
+
+  it.each([
+    [500, 0],
+    [10 * SECOND, 3],
+    [500, 3],
+  ])('%i ms of 500s end no message under forMs either, in a backlog of 20 minutes and %i keys', (ms, keys) =>
+    inHours(async (helpers) => {
+      const queue = await backlogOf(helpers, 40, keys)
+      const send = () => (isBetween(MINUTE, MINUTE + ms) ? answer500() : wait(30 * SECOND))
+      await queue.runWorker(send, { ...until(25 * MINUTE), retry: { ...retry, forMs } })
+      expect(await queue.stats()).toMatchObject({ ackedTotal: 40, dead: 0 })
+    }),
+  )
 
   it.each([2, 3])('stray 500s kill no file that has %i', (attempts) =>
     inHours(async (helpers) => {

@@ -19,6 +19,8 @@ export class Service {
   error = ''
   /** The latest error may be the fault of a payload. */
   mayBeUp = true
+  /** Its failures have cost attempts, and those leave the store no record of the key. So a missing record shows no recovery. */
+  lacksRecord = false
   probeAt = LONG_AGO
   /** When the latest call began that has succeeded. */
   provenAt = LONG_AGO
@@ -71,6 +73,7 @@ export class Service {
   restart(failingSince: number | undefined, failures: number): void {
     this.failingSince = failingSince
     this.failures = failures
+    this.lacksRecord = false
     this.probeAt = LONG_AGO
   }
 }

@@ -95,6 +95,10 @@ describe.each(Object.entries(READERS))('%s', (name, read) => {
     await expect(read(value)).rejects.toThrow(cure)
   })
 
+  it.skipIf(name === 'startAt')('refuses a duration', async () => {
+    await expect(read(14 * 86_400_000)).rejects.toThrow('milliseconds')
+  })
+
   it.runIf(objects.length > 0).each([
     ['seconds', new Date(AT / 1_000), 'multiply seconds by 1000'],
     ['microseconds', new Date(AT * 1_000), 'divide microseconds by 1000'],

@@ -211,7 +211,7 @@ it('the entries of one call with one runAt keep their order, while the system ti
 
 it.each([
   ['an invalid Date', { runAt: new Date('soon') }, 'a valid Date'],
-  ['a duration', { runAt: 60_000 }, 'for a duration, pass delayMs'],
+  ['a duration', { runAt: 60_000 }, 'for a duration, add the present time'],
   ['a Date of seconds', { runAt: new Date(Date.UTC(2100, 0) / 1_000) }, 'multiply seconds by 1000'],
   ['a time without a zone', { runAt: Temporal.PlainDateTime.from('2030-01-01T00:00') }, 'a valid Date'],
   ['a delayMs beside it', { runAt: inHours(1), delayMs: 0 }, 'left out beside delayMs'],

@@ -14,7 +14,9 @@ import { passing } from '../errors.ts'
 import { descriptorsOf, fileAt, identityOf, MAY_MISS } from './descriptors.ts'
 import { FolderStamp } from './folder-stamp.ts'
 
-const BACKUP_ADVICE = 'Copying the open files with fs can cause this: make backups with VACUUM INTO'
+const BACKUP_ADVICE =
+  'A second copy of SQLite in this process can cause this, such as libsql: give the queues a file of their own. ' +
+  'So can copying the open files with fs: make backups with VACUUM INTO'
 
 /** The deleted index of each database that has lost one, for as long as this process may have it open. */
 const deletedIndexes = new Map<string, string>()

@@ -95,7 +95,7 @@ describe.each(Object.entries(READERS))('%s', (name, read) => {
     await expect(read(value)).rejects.toThrow(cure)
   })
 
-  it.skipIf(name === 'startAt')('refuses a duration', async () => {
+  it.skipIf(name === 'startAt' || name === 'endAt')('refuses a duration', async () => {
     await expect(read(14 * 86_400_000)).rejects.toThrow('milliseconds')
   })
 

@@ -27,15 +27,14 @@ export function readInstant(value: unknown, field: string, now?: number): number
   const at = Math.trunc(epochMsOf(value))
   if (!Number.isSafeInteger(at))
     throw new InvalidOptionError(field, value, typeof value === 'string' ? STRING_FORM : ANY_FORM)
-  const cure = now !== undefined && now >= MIN_REAL_NOW && cureOfUnit(at, now, typeof value === 'number')
+  const cure = now !== undefined && now >= MIN_REAL_NOW && cureOfUnit(at, now)
   if (cure) throw new InvalidOptionError(field, value, `in epoch milliseconds (${cure})`)
   return Math.max(-LAST_DATE, Math.min(at, LAST_DATE))
 }
 
-/** An early `Date` is no mistake if it has passed in both units: `new Date(0)` means "at once". But such a number is most likely a duration. */
-function cureOfUnit(at: number, now: number, isNumber: boolean): string | undefined {
+/** A small number is no mistake if it has passed in both units: `new Date(0)` means "at once". */
+function cureOfUnit(at: number, now: number): string | undefined {
   if (at < MAX_SECONDS && 1_000 * at > now) return 'multiply seconds by 1000'
-  if (at < MAX_SECONDS && at > 0 && isNumber) return 'for a duration, add the present time'
   return at >= MICROSECONDS.from && at < MICROSECONDS.to ? 'divide microseconds by 1000' : undefined
 }
 
@@ -65,6 +64,14 @@ export const runAt: Rule = (value, field, beside) => {
   instant(value, field)
   if ((beside as EnqueueOptions | undefined)?.delayMs !== undefined)
     throw new InvalidOptionError(field, value, 'left out beside delayMs')
+}
+
+/** As `readInstant`, for `runAt` and `sleepUntil`. A small number is most likely a duration, and would end the wait at once. */
+export function readEndOfWait(value: unknown, field: string, now?: number): number {
+  const at = readInstant(value, field, now)
+  if (typeof value === 'number' && at > 0 && at < MAX_SECONDS && Number(now) >= MIN_REAL_NOW)
+    throw new InvalidOptionError(field, value, 'in epoch milliseconds (for a duration, add the present time)')
+  return at
 }
 
 /** The time that a date is compared with. The real clock ignores corrections of the system's time, but a date must follow them. */

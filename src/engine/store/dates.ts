@@ -3,7 +3,7 @@
  */
 import type { EnqueueOptions } from '../../contract/api/entry.ts'
 import type { NewMessage } from '../../contract/driver/driver.ts'
-import { dateNow, readInstant } from '../../contract/validation/instants.ts'
+import { dateNow, readEndOfWait } from '../../contract/validation/instants.ts'
 import type { AnyQueue } from './open-queue.ts'
 
 export type Times = Pick<NewMessage, 'delayMs' | 'readyAt'>
@@ -19,7 +19,7 @@ export function timesOf(
 ): Times {
   if (runAt === undefined) return { delayMs: Math.max(delayMs, 0) }
   now ??= dateNow(queue.clock)
-  const readyAt = readInstant(runAt, 'runAt', now)
+  const readyAt = readEndOfWait(runAt, 'runAt', now)
   if (readyAt > now) queue.lastRunAt = readyAt
   return readyAt === queue.lastRunAt ? { delayMs: Math.max(readyAt - now, 0), readyAt } : { delayMs: 0 }
 }

@@ -5,7 +5,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 const LONGEST =
-  /\/(earlier-releases|written|checks|differential|kills|\w+-waiting|rules|site|guards|views|campaign|[\w-]*sweep|scenarios|memory|etcd[\w-]*|postgres|directions|rabbit-mq|sqs-moto)(\.\w+)*\.test\.ts$/
+  /\/(samples|leaks|written|checks|differential|kills|\w+-waiting|rules|site|guards|views|campaign|[\w-]*sweep|scenarios|memory|etcd[\w-]*|postgres|directions|rabbit-mq|sqs-moto)(\.\w+)*\.test\.ts$/
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -117,16 +117,22 @@ interface Found {
   readonly gone: number
 }
 
-/** Claims messages until none is left, and checks after each that every message is in exactly one state. */
+/**
+ * Acks messages until none is left, and checks after each that every message is in exactly one state. It holds none, because a message
+ * that has lost two leases on a slow machine would keep the next such message waiting.
+ */
 async function findAll(owner: Queue<string>): Promise<Found> {
   const deliveries: Delivery<string>[] = []
   let stats = await owner.stats()
   const nothingLeft = async () => {
     const delivery = await owner.tryReceive()
-    if (delivery) deliveries.push(delivery)
+    if (delivery) {
+      deliveries.push(delivery)
+      assert.equal(await delivery.ack(), 'settled')
+    }
     stats = await owner.stats()
     assertConserved(stats)
-    return stats.ready + stats.delayed === 0 && stats.claimed === deliveries.length
+    return stats.ready + stats.delayed + stats.claimed === 0
   }
   await until('everything is found', nothingLeft)
   const dead = (await all(owner.deadLetters)).map(({ id }) => id)
@@ -134,7 +140,7 @@ async function findAll(owner: Queue<string>): Promise<Found> {
   assert.equal(new Set([...dead, ...held]).size, dead.length + held.length, 'in two states')
   assert.equal(dead.length, stats.dead)
   assert.equal(stats.forwardedTotal, deliveries.filter(({ payload }) => payload === 'forwarded').length)
-  return { deliveries, dead: dead.length, gone: stats.ackedTotal + stats.forwardedTotal }
+  return { deliveries, dead: dead.length, gone: stats.ackedTotal - deliveries.length + stats.forwardedTotal }
 }
 
 interface Stage {
@@ -169,10 +175,7 @@ async function crashAt(bench: WaitingBench, play: Play, call: number, when: 'bef
   assert.equal(deliveries.length + dead + gone, total + forwarded, `crash ${when} call ${call}`)
   // On a slow machine, the lease of each claim of the actor may end before its crash.
   const mostAttempts = bench.hasFakeClock ? 2 : 1 + callsOf(actor.client, 'claim')
-  for (const delivery of deliveries) {
-    assert.ok(delivery.attempt <= mostAttempts, `attempt ${delivery.attempt} after one crash`)
-    assert.equal(await delivery.ack(), 'settled')
-  }
+  for (const { attempt } of deliveries) assert.ok(attempt <= mostAttempts, `attempt ${attempt} after one crash`)
   await assertDepths(owner, { dead })
 }
 

@@ -31,8 +31,8 @@ function abortAfter(ms: number): AbortSignal {
   return control.signal
 }
 
-function assertReadyAfter(ms: number, facts: Facts): void {
-  const isOff = (call: Call) => call.deliveries.some(({ at }) => Math.abs(at - startOf(facts, call) - ms) > SLACK_MS)
+function assertReadyAfter(ms: number, facts: Facts, fromOf = (call: Call) => startOf(facts, call)): void {
+  const isOff = (call: Call) => call.deliveries.some(({ at }) => Math.abs(at - fromOf(call) - ms) > SLACK_MS)
   assertNone(fulfilledOf(facts).filter(isOff), `messages did not come after ${ms} ms`)
 }
 
@@ -100,7 +100,8 @@ const OF_MESSAGES = {
   delayMs: { optionsOf: () => ({ delayMs: MINUTE }), meaning: (facts) => assertReadyAfter(MINUTE, facts) },
   runAt: {
     optionsOf: () => ({ runAt: new Date(Date.now() + MINUTE) }),
-    meaning: (facts) => assertReadyAfter(MINUTE, facts),
+    // A late arrival in the store does not move the date.
+    meaning: (facts) => assertReadyAfter(MINUTE, facts, ({ calledAt }) => calledAt),
   },
   maxDelayMs: {
     optionsOf: () => ({ delayMs: 5 * MINUTE, maxDelayMs: MINUTE }),

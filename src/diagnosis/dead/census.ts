@@ -12,7 +12,7 @@ import { Recount } from './recount.ts'
 import { type HeldLetters, lengthOf } from './seen.ts'
 
 /** The pause after a pass is so many times as long as the pass. */
-const REST_FACTOR = 4
+export const REST_FACTOR = 4
 
 export interface Census extends HeldLetters {
   /** The holder has changed since these letters were read. */

@@ -4,8 +4,9 @@ import { dashboard } from 'millrace/http'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
 import { range } from '../../../conformance/wait.ts'
+import { REST_FACTOR } from '../../../src/diagnosis/dead/census.ts'
 import { millrace } from '../../support/cli/in-process.ts'
-import { elapse } from '../../support/real-time.ts'
+import { elapse, timed } from '../../support/real-time.ts'
 import { filledStore, PAYLOAD } from './store.ts'
 
 const SIZES = [2_000, 20_000]
@@ -50,11 +51,15 @@ function readsOf({ backend, url, letters }): Record<string, () => Promise<unknow
     const ops = open()
     return ask(ops, path).finally(() => ops.close())
   }
+  let lastPollMs = 0
   /** The first poll counts all letters, which goes on after its answer. */
   async function poll(path: string): Promise<void> {
-    await elapse(POLL_MS)
-    await ask(watching, path)
-    while (!(await ask(watching, 'queues')).includes(`"count":${letters()},"isCut":false`)) await elapse(100)
+    // Each poll during the rest after a count would add its bytes, and a slow machine rests longer.
+    await elapse(POLL_MS + REST_FACTOR * lastPollMs)
+    lastPollMs = await timed(async () => {
+      await ask(watching, path)
+      while (!(await ask(watching, 'queues')).includes(`"count":${letters()},"isCut":false`)) await elapse(100)
+    })
   }
   async function command(line: string): Promise<void> {
     const [verb, ...words] = line.split(' ')

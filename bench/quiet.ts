@@ -21,7 +21,7 @@ import { formatTable } from './support/report.ts'
 import { chosenOf, refuseUnknown, scaled } from './support/trial.ts'
 
 const GROUPS = [...QUEUE_GROUPS, ...OTHER_GROUPS]
-/** So many groups wait side by side. One process cannot serve the workers of all in time. */
+/** The groups that wait side by side. One process cannot serve the workers of all in time. */
 const GROUPS_IN_A_ROUND = 12
 
 /** A wait begins with short pauses, such as those of `until` and of an outage. The count begins after them. */

@@ -1,5 +1,5 @@
 /**
- * Words the stored reasons that decide something, and is their only reader. The stores of earlier releases keep only these words, so never
+ * Words the stored reasons that the code acts on, and is their only reader. The stores of earlier releases keep only these words, so never
  * change them. Store the next such fact as a field. Lua and SQL search for the constants.
  */
 

@@ -34,7 +34,7 @@ export class Recount {
       const { state } = list
       const hasKeptPages = await list.update(driver, stats[state], signal)
       if (!hasKeptPages || list.length === stats[state]) continue
-      // What has changed during the read explains a difference. That change also causes the next recount. An arrival may drop a message.
+      // A change during the read explains a difference, and also causes the next recount. An arrival may drop a message.
       later ??= await driver.stats()
       const changes = 2 * (later.enqueuedTotal - stats.enqueuedTotal) + Math.abs(later[state] - stats[state])
       if (Math.abs(list.length - stats[state]) > changes) return false
@@ -46,7 +46,7 @@ export class Recount {
 class CountedList {
   readonly state: LetterState
   readonly tally: LetterTally
-  /** Of all pages in the tally. */
+  /** The messages of all pages in the tally. */
   length = 0
   #pages: CountedPage[] = []
 

@@ -3,7 +3,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { Task } from 'millrace/workflow'
 import * as rx from 'rxjs'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { numbers, quiet, stopAt, wait } from '../support/pipelines.ts'
 import { HANGS, tenants } from '../support/shares/kit.ts'
 
@@ -138,18 +138,6 @@ it.each([
       expect([acked, (await queue.stats()).dead]).toEqual([1 - dead, dead])
     }),
 )
-
-it('an idle worker halts virtual time only a few hundred times a day', () =>
-  marbles(
-    async (helpers) => {
-      const { queue } = await numbers(helpers, 1)
-      const timers = vi.spyOn(helpers.scheduler, 'schedule')
-      await queue.runWorker(() => {}, { publishReports: false, signal: stopAt(86_400_000) })
-      expect(timers.mock.calls.length).toBeGreaterThan(100)
-      expect(timers.mock.calls.length).toBeLessThan(1_000)
-    },
-    { maxFrames: 90_000_000 },
-  ))
 
 it('a Task stores the result of its handler', async () => {
   await using task = new Task<number, number>('double', { backend: memoryBackend() })

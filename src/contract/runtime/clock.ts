@@ -13,6 +13,7 @@ import { defaultScheduler } from './default-scheduler.ts'
 const MAX_TIMER_MS = 2 ** 31 - 1
 /** Node keeps an empty list of timers until their delay is over. For longer delays such lists could pile up. */
 const SHORT_TIMER_MS = 5_000
+const VIRTUAL_POLL_SHARE = 1 / 20
 
 export interface Timer {
   /** A second call is harmless. */
@@ -139,6 +140,11 @@ export function every(clock: Clock, ms: number, work: () => void, given?: TimerO
   }
   let timer = clock.after(ms, onTime, options)
   return { stop: () => timer.stop() }
+}
+
+/** The delay before a poll that nearly never finds news. A test may play weeks of virtual time, so there the delay grows with the wait. */
+export function rarePollMs(clock: Clock, pollMs: number, waitedMs: number): number {
+  return clock === REAL_CLOCK ? pollMs : Math.max(pollMs, waitedMs * VIRTUAL_POLL_SHARE)
 }
 
 /** Resolves when the promise has settled, or when the time is up. */

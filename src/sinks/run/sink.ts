@@ -54,7 +54,7 @@ export async function sink<T>(
   const meters =
     (onReport || publisher || afterReport) &&
     new FlowMeters(flow.clock, (report) => {
-      publisher?.publish(report, whole.options.meters?.all ?? [])
+      publisher?.publish(report, whole.options.meters as FlowMeters)
       afterReport?.(whole, report)
       return onReport?.(report)
     })

@@ -11,13 +11,13 @@ import type { SweptSources } from './swept-sources.ts'
 import type { TestQueue } from './test-queue.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-/** Lets the pipeline run from frame 0 to `lastFrame` at most. Its messages have arrived by `arrivedAt`. Fulfils with an id. */
+/** Lets the pipeline run until its messages have arrived at `arrivedAt`, and then for `moreFrames` at most. Fulfils with an id. */
 export async function findDropped<T>(
   queue: TestQueue<T>,
   sources: SweptSources<T>,
   time: VirtualTime,
   arrivedAt: number,
-  lastFrame: number,
+  moreFrames: number,
   hasEnded: () => boolean,
 ): Promise<string | undefined> {
   let stalled: string | undefined
@@ -25,7 +25,8 @@ export async function findDropped<T>(
     if (event.type === 'stalled') stalled ??= event.oldestUnsettledId
   })
   let frame = arrivedAt
-  const playUntil = async (isOver: () => boolean, last: number): Promise<void> => {
+  const playUntil = async (isOver: () => boolean, share: number): Promise<void> => {
+    const last = arrivedAt + share * moreFrames
     await time.until(frame)
     for (let step = 1; !isOver() && frame < last; step *= 2) {
       frame = Math.min(frame + step, last)
@@ -33,15 +34,15 @@ export async function findDropped<T>(
     }
   }
   const claimed = () => queue.inspect().messages.find(({ id, state }) => id === stalled && state === 'claimed')
-  await playUntil(() => stalled !== undefined || queue.inspect().stats.claimed === 0, lastFrame / 4)
+  await playUntil(() => stalled !== undefined || queue.inspect().stats.claimed === 0, 1 / 4)
   const suspect = claimed()
   if (!suspect) return undefined
   const copy = { payload: new Encoded(suspect.bytes) as T, ...(suspect.key !== undefined && { key: suspect.key }) }
   // In growing batches, because a bounded queue refuses a whole batch.
   for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
-  await playUntil(() => claimed() === undefined, (lastFrame * 3) / 4)
+  await playUntil(() => claimed() === undefined, 3 / 4)
   if (!claimed()) return undefined
   void sources.stop()
-  await playUntil(hasEnded, lastFrame)
+  await playUntil(hasEnded, 1)
   return hasEnded() ? suspect.id : undefined
 }

@@ -71,6 +71,10 @@ describe('what must hold after a cancel', () => {
     expect(() => verify(pending, sweep, 'stop', 'cancelled')).toThrow('the cancel comes to its end')
   })
 
+  it('takes no letter of a duration for a message', () => {
+    expect(check(end(message('r'), message('s')), 'stop', { arrivals: 'a 1s r 20ms s' })).not.toThrow()
+  })
+
   it('allows that a message of a loop that was left waits for its retry', () => {
     const seen = { ...end(message('a', { attempt: 2, state: 'delayed' })), requeues: ['a'] }
     expect(check(seen, 'return')).not.toThrow()
@@ -87,8 +91,8 @@ describe('what must hold after a cancel', () => {
 describe('a sweep', () => {
   const acked = (source: QueueSource<string>) => pipe(source, mergeMap(takes(1), 1))
 
-  it('cancels twice in each frame and at each call, in each way', async () => {
-    const { runs, steps } = await cancelSweep({ arrivals: 'a', frames: 3, scenario: acked })
+  it('cancels twice in each frame in which something happens and at each call, in each way', async () => {
+    const { runs, steps } = await cancelSweep({ arrivals: 'abc', frames: 3, scenario: acked })
     expect(steps).toBeGreaterThanOrEqual(4)
     expect(runs).toBe(4 * 2 * (4 + steps))
   })
@@ -182,6 +186,7 @@ describe('a sweep whose scenario fails message b', () => {
     ['mayFail', true],
     ['handle', 'ack'],
     ['scenario', undefined],
+    ['frames', -1],
     ['ways', ['abort']],
   ])('names the field if %s is %j', async (field, value) => {
     const error = await cancelSweep({ ...failing, mayFail, [field]: value }).catch((error) => error)

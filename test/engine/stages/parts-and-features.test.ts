@@ -40,6 +40,21 @@ describe('during drainMs, a message that a stage has begun goes on through', () 
   )
 })
 
+it('a stage that fails between two policies follows the one upstream', () =>
+  marbles(async (helpers) => {
+    const { queue } = await numbers(helpers, 1)
+    const calledAt: number[] = []
+    const flaky = mapPayload(
+      () => {
+        if (calledAt.push(rx.asyncScheduler.now()) === 1) throw new Error('bad')
+      },
+      { concurrency: 1 },
+    )
+    const [soon, late] = [retryLater(() => 100), retryLater(() => 5_000)]
+    await run(pipe(queue.source(), soon, flaky, late, mergeMap(worker(1), 1)), { signal: stopAt(6_000), ...quiet })
+    expect(calledAt[1] - calledAt[0]).toBe(100)
+  }))
+
 describe('the progress of a split message', () => {
   it('is the number of its finished parts, so it is not stuck', () =>
     marbles(async (helpers) => {

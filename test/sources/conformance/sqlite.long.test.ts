@@ -1,4 +1,4 @@
-import { OF_STORE } from './runner.ts'
+import { OF_STORE, WAITING } from './runner.ts'
 import { onNodeSqlite } from './sqlite.ts'
 
-onNodeSqlite(OF_STORE)
+onNodeSqlite((scenario) => OF_STORE(scenario) && WAITING(scenario))

@@ -20,6 +20,15 @@ async function deletePages(queue: Queue<string>, maxOutcomes: number): Promise<s
   return (await server.gateway.keys(start)).map((key) => key.slice(start.length))
 }
 
+it('an outcome keeps no large payload', async () => {
+  const [queue] = rig.pair(server.url)
+  const longValues = async () => (await server.gateway.keys(`millrace/${queue.name}/p/`)).length
+  await queue.enqueue('x'.repeat(100_000), { id: 'a' })
+  expect(await longValues()).toBe(1)
+  await (await queue.tryReceive())?.ack()
+  expect(await longValues()).toBe(0)
+})
+
 describe('the deletion of a page', () => {
   it('leaves a message that has taken one of its ids', async () => {
     const [queue, other] = rig.pair(server.url, { retention: { maxOutcomes: 1 } })

@@ -46,9 +46,22 @@ const PARTS: readonly (readonly [name: string, test: Test, kinds: readonly Kind[
   ['due retries', testDueRetries, ALL_KINDS, versions.WITH_DUE_RETRIES],
 ]
 
-export function testParts(written: Written, isChosen: (release: string, kind: Kind) => boolean): void {
+interface Row {
+  readonly name: string
+  readonly kind: Kind
+  readonly release: string
+}
+
+/** The newest release, or the oldest one of that backend. PostgreSQL came with a later release than the others. */
+export const isAtAnEnd = ({ kind, release }: Row): boolean =>
+  release === versions.NEWEST || release === (kind === 'postgres' ? versions.WITH_CLOSURES : versions.SAME_FORMAT)[0]
+
+/** The gate opens each backend's messages. It reads the other parts on Redis alone, as it plays the engine's scenarios there. */
+export const isInGate = (row: Row): boolean => isAtAnEnd(row) && (row.name === 'messages' || row.kind === 'redis')
+
+export function testParts(written: Written, isChosen: (row: Row) => boolean): void {
   for (const [name, test, kinds, releases] of PARTS)
     for (const release of releases)
-      for (const kind of kinds.filter((each) => isChosen(release, each)))
+      for (const kind of kinds.filter((each) => isChosen({ name, kind: each, release })))
         describe(`${name} on ${kind}, in a store of ${release}`, () => test(written, kind, release))
 }

@@ -1,13 +1,13 @@
-/** Opens the stores of the oldest releases and of the newest one. `written.release.test.ts` opens all. */
+/** Opens the stores of the oldest releases and of the newest one. The long tests read the rest of them, and the release check opens all. */
 import { readFileSync } from 'node:fs'
 import { Queue } from 'millrace'
 import { upgrade } from 'millrace/upgrade'
 import { expect, it } from 'vitest'
 import { all, expectEveryKind } from '../../../support/releases/stores/expectations.ts'
 import { KINDS, startStores } from '../../../support/releases/stores/stores.ts'
-import { NEWEST, OLDEST, SAME_FORMAT, WITH_CLOSURES } from '../../../support/releases/versions.ts'
+import { OLDEST, SAME_FORMAT } from '../../../support/releases/versions.ts'
 import { ignoreStalls } from '../../../support/steady-clock.ts'
-import { testParts } from './parts.ts'
+import { isInGate, testParts } from './parts.ts'
 
 ignoreStalls()
 
@@ -41,7 +41,4 @@ it('on Redis, the listings have what 0.17.0 has changed behind the indexes of 0.
   expect(await all(queue.retries)).toMatchObject([{ id: 'due' }])
 })
 
-/** PostgreSQL came with a later release than the other stores. */
-const oldestOn = (kind) => (kind === 'postgres' ? WITH_CLOSURES : SAME_FORMAT)[0]
-
-testParts(written, (release, kind) => release === oldestOn(kind) || release === NEWEST)
+testParts(written, isInGate)

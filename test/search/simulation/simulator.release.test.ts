@@ -1,0 +1,4 @@
+import { testRound } from './families.ts'
+
+testRound(1)
+testRound(2)

@@ -231,7 +231,9 @@ export const outcomes: Concern = {
         ),
       )
       assert.deepEqual(await queue.outcome('a'), { state: 'done', result: 'a!' })
-      assert.deepEqual(await queue.outcome('b'), { state: 'done', result: undefined })
+      const unstored = await queue.outcome('b')
+      assert.ok(unstored.state === 'done' && unstored.result === undefined)
+      assert.match(unstored.resultError ?? '', /storeResult/)
     }),
 
     scenario('a dead letter that is requeued is pending again, and then done', async (bench) => {

@@ -21,7 +21,7 @@ export interface MessageStatus<T, R = unknown> {
   readonly progress?: unknown
   /** The result of a done message. A worker stores it with `storeResult`, or if the queue has a `history`. */
   readonly result?: R
-  /** Why the handler's result could not be stored. */
+  /** Why the handler's result is missing: it could not be stored, or the worker lacks `storeResult`. */
   readonly resultError?: string
   /** Why the message is dead. For a message that has not ended, why its last attempt failed. */
   readonly reason?: string

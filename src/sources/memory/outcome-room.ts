@@ -1,6 +1,7 @@
 /**
  * Shares a third of the heap among the outcomes of all queues in memory. The twin is `Outcomes.make_room` on Redis.
  */
+import { UNSTORED_RESULT } from '../../contract/reserved/unstored-result.ts'
 import { maxHeapBytes } from '../../contract/runtime/heap.ts'
 import { FREE_SHARE } from '../lifecycle/counters.ts'
 import type { Message } from '../lifecycle/message.ts'
@@ -38,7 +39,8 @@ export class OutcomeRoom {
   }
 
   count({ ending }: Message, by: 1 | -1): void {
-    this.#add(by * (OUTCOME_BYTES + (ending?.result ? RESULT_BYTES + ending.result.byteLength : 0)))
+    const result = ending?.result
+    this.#add(by * (OUTCOME_BYTES + (result && result !== UNSTORED_RESULT ? RESULT_BYTES + result.byteLength : 0)))
   }
 
   clear(): void {

@@ -136,3 +136,12 @@ groups:
         annotations:
           summary: Workflow {{ $labels.workflow }} has the finding {{ $labels.code }}.
           description: The dashboard and millrace status name the run.
+
+      - alert: MillraceSchedulesInTrouble
+        expr: max by (job, schedules, code) (max_over_time(millrace_schedules_findings{severity!="note"}[2m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The schedules {{ $labels.schedules }} have the finding {{ $labels.code }}.
+          description: With no-consumer, no process runs schedules.runWorker, so no slot is sent.

@@ -1,5 +1,6 @@
 import { Schedules } from 'millrace/workflow'
 import { expect, it } from 'vitest'
+import { onDriver } from '../../src/diagnosis/open.ts'
 import { millrace, openStore } from '../support/cli/in-process.ts'
 
 it('pauses and resumes a schedule, and lists one that has ended', async () => {
@@ -15,4 +16,15 @@ it('pauses and resumes a schedule, and lists one that has ended', async () => {
   expect(JSON.parse((await millrace('schedules', url, '--json')).out)[1].nextAt).toBeNull()
   expect((await millrace('resume-schedule', url, 'shop', 'report')).out).toContain('Resumed report')
   expect((await millrace('schedules', url)).out).toMatch(/report .* q +- +in /)
+})
+
+it('says that no worker sends the schedules, long before their next slot', async () => {
+  const { url, backend, queue } = await openStore()
+  await using schedules = new Schedules('shop', { backend })
+  await schedules.set('report', queue, 1, { cron: '@yearly' })
+  // SQLite keeps real time, so the pulse of a killed worker comes with its wait.
+  const pulse = { id: 'worker/', bytes: Buffer.from('null'), priority: 0, delayMs: 0, headStartMs: 6_000 }
+  await onDriver(backend, '@schedules/shop', (driver) => driver.enqueue([pulse], { session: 's', seq: 1, floor: 1 }))
+  expect((await millrace('status', url)).out).toContain('[warning] schedules shop: No worker sends these schedules.')
+  expect((await millrace('schedules', url)).out).toContain('no worker sends it')
 })

@@ -60,9 +60,10 @@ function timingOf({ cron, timeZone = 'UTC', everyMs, startAt, endAt }: Listed['o
   )
 }
 
-function noteOf({ nextAt, lastError, pausedAt, skipsFor }: Listed): string {
+function noteOf({ nextAt, lastError, pausedAt, skipsFor, hasNoWorker }: Listed): string {
   if (!Number.isFinite(nextAt)) return 'ended'
   if (pausedAt !== undefined) return `paused ${ago(pausedAt)}`
+  if (hasNoWorker) return 'no worker sends it'
   if (lastError !== undefined) return `last error: ${cut(lastError)}`
   if (nextAt < Date.now()) return 'overdue'
   return skipsFor ? `skips its slots until ${shellWord(skipsFor.id)} has ended` : ''

@@ -2,7 +2,10 @@
 import type { ExpectedState } from '../driver/changes.ts'
 
 export type FindingCode =
-  /** Messages are ready, and no limit holds them back, but no worker takes them. Severity: warning, or alarm after a wait of 1 min. */
+  /**
+   * Messages are ready, and no limit holds them back, but no worker takes them. Severity: warning, or alarm after a wait of 1 min.
+   * Or no worker sends the schedules of a `Schedules`. Severity: warning.
+   */
   | 'no-consumer'
   /** Messages arrive faster than they finish. Severity: note, then warning after a wait of 10 s, and alarm after 5 min. */
   | 'falling-behind'

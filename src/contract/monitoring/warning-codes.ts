@@ -166,6 +166,12 @@ export type WarningCode =
    */
   | 'MILLRACE_SCHEDULE_ENDED'
   /**
+   * This process has set a schedule and consumes its target, but no process runs `schedules.runWorker`.
+   *
+   * Intended, as in a staging copy: `ignoreWarnings`.
+   */
+  | 'MILLRACE_SCHEDULE_UNSENT'
+  /**
    * This process has opened a queue with another value of a shared setting, and has changed it for all processes. Event: `setting-changed`.
    *
    * Intended: change the setting with `queue.configure()`.

@@ -7,6 +7,8 @@ import { WeakList } from './weak-list.ts'
 
 /** Other copies of Millrace call this too, so it must never change. */
 export interface Closable {
+  /** Only for {@link consumedOn}, which does without it. */
+  readonly name?: string
   readonly hasConsumers: boolean
   /** Never rejects. With `staysUsable` the queue takes calls until it is closed. */
   stopConsumers(staysUsable: boolean, graceMs?: number): Promise<unknown>
@@ -31,6 +33,11 @@ export function register(backend: Backend, queue: Closable): void {
   const { queues, stopped } = siblingsOn(backend)
   queues.add(queue)
   if (stopped !== undefined) void queue.stopConsumers(true)
+}
+
+/** The names of the queues that this process consumes on a backend. */
+export function consumedOn(backend: Backend): string[] {
+  return [...siblingsOn(backend).queues].flatMap(({ name, hasConsumers }) => (hasConsumers && name) || [])
 }
 
 export function stopTogether(queues: readonly Closable[], graceMs?: number): Promise<unknown> {

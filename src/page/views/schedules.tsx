@@ -15,7 +15,7 @@ import { counted, dateAndTime, exactDuration } from '../text/format.ts'
 import type { Label } from '../text/labels.ts'
 import { queueTitle } from '../text/names.ts'
 
-/** A slot that is later than this has met no worker. */
+/** A worker that keeps up sends a slot much sooner. */
 const OVERDUE_MS = 10_000
 
 export type Schedule = ScheduleList['schedules'][number]
@@ -53,10 +53,11 @@ export function isMatch({ name, owner }: Schedule, filter: string): boolean {
 }
 
 export function troubleOf(schedule: Schedule, now: number): { label: Label; text: string } | undefined {
-  const { nextAt, lastError, pausedAt, skipsFor } = schedule
+  const { nextAt, lastError, pausedAt, skipsFor, hasNoWorker } = schedule
+  if (hasNoWorker) return { label: ['No worker', 'warning'], text: 'No process runs schedules.runWorker().' }
   if (lastError) return { label: ['Failing', 'alarm'], text: lastError }
   if (pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS)
-    return { label: ['Overdue', 'warning'], text: 'No worker has sent it. Start a worker of these schedules.' }
+    return { label: ['Overdue', 'warning'], text: 'No worker has sent it yet.' }
   return skipsFor && { label: ['Skipping', 'warning'], text: 'It skips its slots until its last run has ended.' }
 }
 

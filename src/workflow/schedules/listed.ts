@@ -24,6 +24,11 @@ export interface ListedSchedule {
   readonly skipsFor?: { readonly queue: string; readonly id: string }
   /** When the schedule was paused. Absent if it is not. */
   readonly pausedAt?: number
+  /**
+   * No process runs `schedules.runWorker`, so the next slot will not be sent. That shows within a minute of the last worker's end.
+   * A paused or ended schedule needs no worker.
+   */
+  readonly hasNoWorker?: true
 }
 
 /** A schedule as `get` shows it. */
@@ -36,18 +41,21 @@ export async function listedOf(
   backend: Backend,
   schedule: Schedule,
   lastError: string | undefined,
+  hasNoWorker: boolean,
 ): Promise<ListedSchedule> {
   const skipsFor = await findOverlap(backend, schedule)
   const { name, definition, cursor, manual, timetable, pausedAt } = schedule
+  const nextAt = timetable.next()
   return {
     name,
     queue: definition.queue,
     options: definition.options,
     lastAt: cursor.sent?.slotAt,
     manual: manual && { queue: manual.queue, id: manual.id, at: manual.slotAt },
-    nextAt: timetable.next(),
+    nextAt,
     lastError,
     ...(skipsFor && { skipsFor }),
     ...(pausedAt !== undefined && { pausedAt }),
+    ...(hasNoWorker && pausedAt === undefined && Number.isFinite(nextAt) && { hasNoWorker }),
   }
 }

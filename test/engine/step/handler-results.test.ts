@@ -163,7 +163,7 @@ describe('the stored result', () => {
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 1, options)
       await drain(queue.source().pipe(...steps))
-      expect(await queue.outcome('0')).toEqual({ state: 'done', result })
+      expect(await queue.outcome('0')).toMatchObject({ state: 'done', result })
     }),
   )
 

@@ -73,6 +73,12 @@ const TROUBLES: readonly [alert: string, minutes: number, bad: [string, string],
   // A counter shows its first increase after a minute.
   ['MillraceDeadLettersDeleted', 16, [TRIMMED, '0+1x20'], [TRIMMED, '3']],
   ['MillracePaused', 60, [finding('paused', 'warning'), '1'], [finding('paused', 'note'), '1']],
+  [
+    'MillraceSchedulesInTrouble',
+    5,
+    ['millrace_schedules_findings{schedules="s", code="no-consumer", severity="warning"}', '1'],
+    [STORE_UP, '1'],
+  ],
   ['MillraceWorkflowInTrouble', 5, [ofWorkflow('stuck', 'alarm'), '1'], [ofWorkflow('waiting', 'note'), '1']],
 ]
 

@@ -51,6 +51,7 @@ export interface Scrape {
     readonly retries?: RetryCount | undefined
   }[]
   readonly workflows: readonly (WorkflowSummary & { readonly counts: readonly RunCount[] })[]
+  readonly schedules: Sampler['schedules']
   readonly ephemeralTotals: Totals
 }
 
@@ -134,7 +135,8 @@ export class Monitor {
     const workflows = [...this.#sampler.workflows.values()].flatMap(({ summary, counts }) =>
       summary ? { ...summary, counts } : [],
     )
-    return { findings: this.#sampler.space.findings, queues, workflows, ephemeralTotals: this.#sampler.ephemeralTotals }
+    const { space, schedules, ephemeralTotals } = this.#sampler
+    return { findings: space.findings, queues, workflows, schedules, ephemeralTotals }
   }
 
   /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */
@@ -170,8 +172,9 @@ export class Monitor {
   }
 
   get #needsDetails(): boolean {
-    const { workflows, now } = this.#sampler
+    const { workflows, needsSchedules, now } = this.#sampler
     return (
+      needsSchedules ||
       this.#queues.some(({ needsDetails }) => needsDetails) ||
       [...workflows.values()].some((each) => each.needsCounts(now()))
     )

@@ -7,8 +7,10 @@
 
 import type { Backend, QueueDriver } from '../../../contract/driver/driver.ts'
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
-import { WORKFLOW } from '../../../contract/reserved/names.ts'
+import type { Finding } from '../../../contract/monitoring/finding.ts'
+import { SCHEDULES, WORKFLOW } from '../../../contract/reserved/names.ts'
 import { type Clock, waitAtMost } from '../../../contract/runtime/clock.ts'
+import { diagnoseSchedules } from '../../../diagnosis/schedule-findings.ts'
 import { StoreReader } from '../../../diagnosis/store/reader.ts'
 import { addGrowth, NO_TOTALS, type Totals } from './totals.ts'
 import { type Watchdog, withWatchdog } from './watchdog.ts'
@@ -17,6 +19,7 @@ import { WatchedSpace } from './watched-space.ts'
 import { WatchedWorkflow } from './watched-workflow.ts'
 
 const LIST_AGE_MS = 5_000
+const SCHEDULES_AGE_MS = 2_000
 const READS_AT_ONCE = 50
 /** After this time, and after the first `READS_AT_ONCE` queues, a poll begins to read no more details. */
 const DETAILS_BUDGET_MS = 250
@@ -34,6 +37,8 @@ export interface Scope {
 export class Sampler {
   /** Sorted by name. */
   workflows: ReadonlyMap<string, WatchedWorkflow> = new Map()
+  /** The findings of each `Schedules`. Only a scrape reads them, because the page has the list of schedules. */
+  schedules: readonly { readonly name: string; readonly findings: readonly Finding[] }[] = []
   /** The sum of all ephemeral queues since the first poll, also of those that are gone. */
   ephemeralTotals: Totals = NO_TOTALS
   readonly #backend: Backend
@@ -43,6 +48,7 @@ export class Sampler {
   /** Without an open driver, the backend would disconnect after each list of an empty store. */
   #connection: QueueDriver | undefined
   #hasSampled = false
+  #schedulesAt = -Infinity
 
   constructor(backend: Backend, clock: Clock) {
     this.#backend = backend
@@ -58,6 +64,11 @@ export class Sampler {
 
   get queues(): ReadonlyMap<string, WatchedQueue> {
     return this.store.queues
+  }
+
+  get needsSchedules(): boolean {
+    const hasAny = this.schedules.length > 0 || this.store.names.some((name) => name.startsWith(SCHEDULES))
+    return hasAny && Math.abs(this.now() - this.#schedulesAt) >= SCHEDULES_AGE_MS
   }
 
   /** Epoch milliseconds. The monotonic clock would lag behind the store's instants after a sleep of the host. */
@@ -103,6 +114,7 @@ export class Sampler {
       if (scope.isThorough) await workflow.count(watchdog, this.now())
     })
     await this.#tally(scope)
+    if (scope.isThorough && this.needsSchedules) await this.#readSchedules()
     if (!hasLostQueue && !isAllFailed) return
     // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
     this.store.expire()
@@ -134,6 +146,16 @@ export class Sampler {
         await workflow.tally(watchdog, this.now())
       }
     })
+  }
+
+  async #readSchedules(): Promise<void> {
+    const names = this.store.names.flatMap((name) => (name.startsWith(SCHEDULES) ? name.slice(SCHEDULES.length) : []))
+    const schedules = names.map((name) => ({ name, findings: [] as Finding[] }))
+    await this.#forEach(schedules, async (each, watchdog) => {
+      each.findings = await watchdog.guard(() => diagnoseSchedules(this.#backend, each.name))
+    })
+    this.schedules = schedules
+    this.#schedulesAt = this.now()
   }
 
   #countEphemeral(): void {

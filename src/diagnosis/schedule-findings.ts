@@ -1,0 +1,27 @@
+/**
+ * Finds the one trouble that the list of schedules shows only to a reader who opens it: no worker sends them.
+ */
+import type { Backend } from '../contract/driver/driver.ts'
+import type { Finding } from '../contract/monitoring/finding.ts'
+import { SCHEDULES } from '../contract/reserved/names.ts'
+import { Schedules } from '../workflow/index.ts'
+import { onDriver } from './open.ts'
+import { unreadable } from './unchecked.ts'
+
+/** Paused and ended schedules need no worker, so the first one is not enough. */
+const SAMPLE = 100
+
+/** Never rejects: a failure becomes a finding. Healthy schedules cost one read. */
+export async function diagnoseSchedules(backend: Backend, name: string): Promise<Finding[]> {
+  try {
+    const { ready } = await onDriver(backend, SCHEDULES + name, (driver) => driver.stats())
+    if (ready === 0) return []
+    const schedules = new Schedules(name, { backend, onWarning() {} })
+    const listed = await schedules.list({ limit: SAMPLE }).finally(() => schedules.close())
+    if (!listed.some(({ hasNoWorker }) => hasNoWorker)) return []
+    const remedy = { text: 'Call schedules.runWorker() beside the workers of their targets.' }
+    return [{ code: 'no-consumer', severity: 'warning', sentence: 'No worker sends these schedules.', remedy }]
+  } catch (error) {
+    return [unreadable('The schedules', error)]
+  }
+}

@@ -118,7 +118,9 @@ export function decoded(text: string, part: string, field?: string): string {
 /** Reads `host`, `host:port` or `[::1]:port`. */
 export function hostOf(text: string, field?: string): Host {
   if (/(?:^|:)undefined(?:$|:)/.test(text)) throw badTarget(UNSET, field)
-  if (isIPv6(text)) throw badTarget('has an IPv6 address without brackets. Write [ADDRESS]:PORT', field)
+  // The first call of `isIPv6` takes milliseconds.
+  if (/:.*:/.test(text) && isIPv6(text))
+    throw badTarget('has an IPv6 address without brackets. Write [ADDRESS]:PORT', field)
   const [, address, name, port = ''] = /^(?:\[([^\]]*)\]|([\p{L}\p{N}_.-]+))(?::(.*))?$/su.exec(text) ?? []
   const host = address !== undefined && isIPv6(address) ? address : name
   if (host === undefined) throw badTarget('has a host that is empty, or neither a name nor an address', field)

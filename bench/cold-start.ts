@@ -30,10 +30,14 @@ const WITH_BULLMQ = `
   await queue.add('send', { to: 'ada' })
   await queue.close()`
 
-/** Runs the code in a new process, and returns the last line of its output. */
+const importing = (...names: string[]) => `await Promise.all([${names.map((name) => `import('${name}')`)}])`
+const command = (...words: string[]) =>
+  `process.argv.push('millrace', ...${JSON.stringify(words)}); await import('./dist/cli/main.js')`
+
+/** Runs the code in a new process, and returns the last line of its output. The compile cache of the CLI ends with the bench. */
 async function runCode(cwd: string, code: string, ...flags: string[]): Promise<string> {
   const args = [...flags, '--input-type=module', '--eval', code]
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env: {} })
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env: { TMPDIR: released } })
   return stdout.slice(stdout.lastIndexOf('\n'))
 }
 
@@ -70,10 +74,16 @@ await runBench({
   notes: ['Each run is a new process. The time leaves out the start of Node itself. The files are those with code.'],
   rounds: 11,
   scenarios: chosen([
-    scenario('import millrace', `await import('millrace')`),
-    scenario('import millrace and rxjs', `await Promise.all([import('millrace'), import('rxjs')])`),
+    scenario('import millrace', importing('millrace')),
+    scenario('import millrace and rxjs', importing('millrace', 'rxjs')),
+    scenario(
+      'import with ioredis',
+      importing('millrace', 'millrace/redis', 'ioredis'),
+      contender('BullMQ', PEERS_FOLDER, importing('bullmq', 'ioredis')),
+    ),
     scenario('import, and one enqueue on Redis', WITH_MILLRACE, contender('BullMQ', PEERS_FOLDER, WITH_BULLMQ)),
-    scenario('the command: --help', `process.argv.push('millrace', '--help'); await import('./dist/cli/main.js')`),
+    scenario('the command: --help', command('--help')),
+    scenario('the command: status', command('status', redis.url)),
   ]),
 })
 await redis.stop()

@@ -30,7 +30,7 @@ export function onBothQueues(
   return onBackend(
     url,
     async (backend, signal) => {
-      const other = fromUrl === url ? undefined : backendOf(fromUrl, false, '')
+      const other = fromUrl === url ? undefined : await backendOf(fromUrl, false, '')
       const hint = other ? '' : '. For a queue in another store, add --from-url'
       const homeHint = other ? '' : '. If it is in another store, name that store first, and this one as --from-url'
       try {

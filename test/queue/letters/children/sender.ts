@@ -3,7 +3,7 @@ import { Queue } from 'millrace'
 import { backendOf } from '../../../../src/cli/store.ts'
 
 const [url, fromUrl, name, fromName] = process.argv.slice(2)
-const backend = backendOf(url, false, '')
+const backend = await backendOf(url, false, '')
 const open = backend.open.bind(backend)
 let pages = 0
 backend.open = (...args) => {
@@ -13,5 +13,5 @@ backend.open = (...args) => {
   return driver
 }
 
-const from = new Queue(fromName, { backend: fromUrl === url ? backend : backendOf(fromUrl, false, '') })
+const from = new Queue(fromName, { backend: fromUrl === url ? backend : await backendOf(fromUrl, false, '') })
 await new Queue(name, { backend }).deadLetters.requeueAll({ from })

@@ -1,4 +1,4 @@
-/** The requests that do grow with the fleet. No exception allows a lock. `docs/manual/backends.md` must name each one. */
+/** The requests that do grow with the fleet. No exception allows a lock. Decision 0005 must name each one. */
 import type { StoreName } from '../metered-stores.ts'
 import type { FEATURES, Load } from './features.ts'
 

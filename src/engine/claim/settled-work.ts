@@ -1,6 +1,6 @@
 /**
  * Decides when the work on a settled message ends. Such a message may never come again, so its work has other rules
- * than a claim. `docs/guarantees.md` states them:
+ * than a claim. `docs/contributing/guarantees.md` states them:
  *
  *     an end ──▶ the work continues
  *     a cancel ──drainMs + graceMs──▶ the work is aborted, none begins, and a warning counts the dropped messages

@@ -47,8 +47,8 @@ export type { EtcdOptions, EtcdTarget } from './target.ts'
  * longer queue, only new messages get the new values. If more than 500 keys are in use, a key that is held back gets a higher limit or
  * rate only at its next enqueue or settlement, or when the old rate lets it continue.
  *
- * Claims share a lease, so a new claim may get up to a second less than `leaseMs`. Keys lower the throughput, because a claim reads the
- * open keys, and then their records.
+ * A lease lasts a whole number of seconds, and at least two. Claims share a lease, so a new claim may get up to a second less than
+ * `leaseMs`. Keys lower the throughput, because a claim reads the open keys, and then their records.
  *
  * @example
  * const backend = etcdBackend({ hosts: ['http://10.0.0.1:2379', 'http://10.0.0.2:2379', 'http://10.0.0.3:2379'] })

@@ -87,7 +87,7 @@ const ACCEPTED: readonly Kind[] = [
     fits: ({ latencyMs }: AdviceScenario, { trial }) => latencyMs >= 300 && Number(trial?.ratio) >= 0.8,
   },
   {
-    // A broker has no `perKey`, and `toQueue` has one lane. `docs/manual/many-tenants.md` states both limits.
+    // A broker has no `perKey`, and `toQueue` has one lane. Decision 0043 states both limits.
     name: "a broker's backlog passes toQueue before the next key arrives",
     families: ['isolation'],
     rules: ['a troubled key delays no other'],

@@ -8,6 +8,8 @@ export interface Group {
 }
 
 const INDEX = 'docs/index.md'
+/** The table of tasks leads to pages of all groups, so its links list none. */
+const TABLE_ROW = /^\|.*/gm
 
 /** The first group has the index, and the pages that the index links before its first heading. */
 export function groupsOf(written: readonly Page[], reference: readonly Page[]): Group[] {
@@ -25,7 +27,7 @@ export function groupsOf(written: readonly Page[], reference: readonly Page[]): 
   const [index] = list(INDEX)
   const groups: Group[] = (index?.text ?? '').split(/^(?=#+ )/m).map((section) => ({
     title: /^#+ (.*)/.exec(section)?.[1] ?? '',
-    pages: linksIn(section, 'docs').flatMap(list),
+    pages: linksIn(section.replaceAll(TABLE_ROW, ''), 'docs').flatMap(list),
   }))
   return groups.filter(({ pages }) => pages.length > 0).toSpliced(-1, 0, { title: 'Reference', pages: reference })
 }

@@ -21,7 +21,7 @@ const KINDS = ['memory', 'sqlite', 'redis', 'postgres', 'etcd'] as const
 const SHIPPED = ['shipped tea', 'shipped rice', 'shipped salt and oil']
 
 const samplesOf = (page: string) => blocksOf(readFileSync(join(ROOT, page), 'utf8'), 'ts')
-const [worker, cancel, loop, retries, steps, marbleTest, hooks, ...untested] = samplesOf('README.md')
+const [worker, cancel, loop, retries, steps, workflow, marbleTest, hooks, ...untested] = samplesOf('README.md')
 const asLastLine = (sample: string) => worker.replace(/.*\n$/, () => sample)
 
 const FAILURES = outputOf(retries).trim().split(', ')
@@ -51,6 +51,7 @@ const PROGRAMS = {
   loop: asLastLine(loop),
   retries: asLastLine(retries),
   steps: asLastLine(steps),
+  workflow: asLastLine(workflow),
   hooks,
   combined: combined(),
   // The guide's programs run as one, because a backend in memory ends with its process.
@@ -140,6 +141,10 @@ describe.concurrent.each(KINDS)('on %s', (kind) => {
   it('the pipeline saves each item, and ends cleanly at Ctrl-C', async (test) => {
     const { stdout, stderr } = await start(test, 'steps', { last: 'OIL' })
     expect([stdout.match(/\w+/g).sort(), stderr]).toEqual([['OIL', 'RICE', 'SALT', 'TEA'], ''])
+  })
+
+  it.skipIf(kind === 'etcd')('the workflow passes its payment on, and ends cleanly at Ctrl-C', async (test) => {
+    expect(await start(test, 'workflow', { last: 'tea' })).toEqual({ stdout: outputOf(workflow), stderr: '' })
   })
 
   it('the webhook is sent again after a 503 and after a 429', async (test) => {

@@ -4,6 +4,7 @@ import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { asyncScheduler, takeUntil, timer } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { programOf } from '../../support/examples/recipes/excerpt.ts'
 import { quiet, stopAt, wait } from '../../support/pipelines.ts'
 
 const DAY_MS = 86_400_000
@@ -74,6 +75,19 @@ it('a watcher sees the progress of a running job, and a cancel aborts its signal
     await wait(1_000)
     expect(seen).toContainEqual({ state: 'claimed', progress: 'half' })
     expect(seen.at(-1)).toMatchObject({ state: 'cancelled' })
+  }))
+
+it('a watcher gets the result that the worker stores', () =>
+  withOrder(async (orders) => {
+    const follow = programOf({ page: '../README', from: 'void orders.runWorker(', until: 'await orders.cancel' })
+    const lines: unknown[][] = []
+    await follow({
+      orders,
+      ship: ({ payload }) => `${payload} shipped`,
+      console: { log: (...line) => lines.push(line) },
+    })
+    await wait(1_000)
+    expect(lines.at(-1)).toEqual(['done', undefined, 'tea shipped'])
   }))
 
 describe('in a loop', () => {

@@ -165,7 +165,7 @@ it.each([
   ['cancelSweep', 'reference/api/testing.html#cancelSweep'],
   ['ERR_MILLRACE_QUEUE_FULL', 'reference/api/errors.html#QueueFullError'],
   ['falling behind', 'reference/findings.html#falling-behind'],
-  ['dead letters', 'docs/manual/dead-letters.html#a-queues-own-dead-letters'],
+  ['dead letters', 'docs/manual/dead-letters.html#list-and-retry-dead-letters'],
 ])('a search for %s leads to %s', async (words, address) => {
   const page = await openSearch()
   await search(page, words)
@@ -179,7 +179,7 @@ const ANSWERS = [
   ['how do I retry a failed job', 'docs/guide/3-failures.html'],
   ['how can I run a job every day', 'docs/guide/7-schedules.html'],
   ['how do I cancel a running workflow', 'docs/manual/workflow-failures.html'],
-  ['nack', 'docs/manual/failures.html#nack-a-message'],
+  ['nack', 'docs/manual/failures.html#nack-or-postpone-a-message'],
   ['fake timers', 'docs/manual/testing.html#fake-timers'],
   ['firstValueFrom', 'docs/manual/rxjs.html'],
   ['edit payload', 'docs/manual/dead-letters.html'],

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { until } from '../../../support/wait.ts'
 
-const PAGE_TEXT = ['from-bullmq', 'coming-from']
+const PAGE_TEXT = ['from-bullmq', 'from-pg-boss', 'coming-from']
   .map((page) => readFileSync(new URL(`../../../../docs/manual/${page}.md`, import.meta.url), 'utf8'))
   .join(' ')
   .replaceAll(/\s+/g, ' ')

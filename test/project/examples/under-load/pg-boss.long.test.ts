@@ -1,4 +1,4 @@
-/** Runs each sample of the section on pg-boss as a service would: see `service.real-time.ts`. */
+/** Runs each sample of the page on pg-boss as a service would: see `service.real-time.ts`. */
 import { Readable } from 'node:stream'
 import { json, Queue, Topic } from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
@@ -13,7 +13,7 @@ ignoreStalls()
 const server = await startPostgres({ settings: { max_connections: 400 } })
 afterAll(() => server.stop())
 
-const page = new Samples('coming-from', 'pg-boss')
+const page = new Samples('from-pg-boss')
 const applicationOf = (service: Service) => new Application(service, () => postgresBackend(server.url))
 const DEFAULTS = {
   ...page.options('retry: { attempts, delayMs: ms }', { ms: 0 }),
@@ -87,6 +87,6 @@ runAsServices(server, {
   'under the policies stately and short': withPgBossDefaults({}, byId(page.options("ifExists: 'again'"))),
 })
 
-it('these recipes take each sample of the section', () => {
+it('these recipes take each sample of the page', () => {
   expect(page.untaken).toEqual([])
 })

@@ -10,12 +10,12 @@ const NOT_OPERATORS = ['adaptive', 'batchSignal']
 
 const FUNCTION = /(?:^\/\*\*\n((?: \*(?: .*)?\n)+) \*\/\n)?^export (?:function|const) (\w+)/gm
 const PARAGRAPH = '(?:.+\n)+'
-/** The start of an operator's comment. The index takes its first three parts. */
+/** The start of an operator's comment. The index takes its sentence and its diagram. */
 const FORM = new RegExp(
   [
     `^(?<sentence>${PARAGRAPH})`,
     '```text\n(?<diagram>[^`]+)\n```\n',
-    `(?<caption>${PARAGRAPH})`,
+    PARAGRAPH,
     '```ts\n[^`]+```\n',
     ['Holds', 'Order', 'Failure', 'Stop'].map((question) => `- \\*\\*${question}:\\*\\* .+\n(?:  .+\n)*`).join(''),
   ].join('\n'),
@@ -24,7 +24,6 @@ const FORM = new RegExp(
 interface Entry {
   readonly sentence: string
   readonly diagram: string
-  readonly caption: string
 }
 
 const declarations = readdirSync(FOLDER)
@@ -42,7 +41,7 @@ export function entriesOf(operator: string): Entry[] {
   if (drawn.length === 0) throw new Error(`the doc comment of ${operator} has no diagram`)
   return drawn.map(({ comment }) => {
     const found = FORM.exec(comment)
-    if (found) return { sentence: found.groups.sentence, diagram: found.groups.diagram, caption: found.groups.caption }
+    if (found) return { sentence: found.groups.sentence, diagram: found.groups.diagram }
     throw new Error(
       `the doc comment of ${operator} must begin with a sentence, a diagram, its caption, an example and the four answers`,
     )
@@ -51,9 +50,10 @@ export function entriesOf(operator: string): Entry[] {
 
 /** Replaces all sections from the first group on. */
 export function updateIndex(page: string): string {
-  const textOf = ({ sentence, diagram, caption }: Entry) =>
-    blocks(sentence.trim(), `\`\`\`text\n${diagram}\n\`\`\``, caption.trim())
-  const sectionOf = (name: string) => blocks(`### ${name}`, ...entriesOf(name).map(textOf), `Details: \`${name}()\`.`)
+  const sectionOf = (name: string) => {
+    const [{ sentence, diagram }] = entriesOf(name)
+    return blocks(`### ${name}`, sentence.trim(), `\`\`\`text\n${diagram}\n\`\`\``, `Details: \`${name}()\`.`)
+  }
   const groups = Object.entries(GROUPS).map(([title, scenes]) =>
     blocks(`## ${title}`, ...Object.keys(scenes).map(sectionOf)),
   )

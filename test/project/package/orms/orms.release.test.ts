@@ -18,6 +18,8 @@ function changed(code: string, from: string, to: string): string {
   return code.replace(from, to)
 }
 
+const inProject = (file: string) => readFileSync(new URL(`project/${file}`, import.meta.url), 'utf8')
+
 const PLUGINS = `plugins: [new kysely.CamelCasePlugin(), new kysely.ParseJSONResultsPlugin()]`
 const RECIPES = {
   'pg.js': blocks['pg.js'],
@@ -27,14 +29,14 @@ const RECIPES = {
     '(pool)',
     '(String(process.env.DATABASE_URL))',
   ),
-  'knex.js': `${blocks['knex.js']}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
-  'kysely.js': blocks['kysely.js'],
-  'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(blocks['kysely.js'], 'dialect:', `${PLUGINS}, dialect:`)}`,
-  'typeorm.js': blocks['typeorm.js'],
+  'knex.js': `${inProject('knex.js')}\nawait db.raw((await import('millrace/postgres')).postgresSchema())`,
+  'kysely.js': inProject('kysely.js'),
+  'kysely-with-plugins.js': `import * as kysely from 'kysely'\n${changed(inProject('kysely.js'), 'dialect:', `${PLUGINS}, dialect:`)}`,
+  'typeorm.js': inProject('typeorm.js'),
   'prisma.js': blocks['prisma.js'],
   // A slow machine could miss Prisma's own limits of 2 s and 5 s.
   'prisma7.js': changed(
-    readFileSync(new URL('project/prisma7.js', import.meta.url), 'utf8'),
+    inProject('prisma7.js'),
     'adapter:',
     `transactionOptions: { maxWait: ${HANG_MS}, timeout: ${HANG_MS} }, adapter:`,
   ),
@@ -70,6 +72,11 @@ it.each(Object.keys(RECIPES))(
     expect(JSON.parse(stats)).toMatchObject({ enqueuedTotal: 3, ackedTotal: 3, ready: 0, claimed: 0 })
   },
 )
+
+it.each(['Knex', 'Kysely', 'TypeORM'])('the recipe for %s passes the client that the table names', (orm) => {
+  const [, client] = new RegExp(`^\\| ${orm}'s .* \\| \`(.*)\` \\|$`, 'm').exec(page)
+  expect(RECIPES[`${orm.toLowerCase()}.js`]).toContain(`enqueueWithin(${client},`)
+})
 
 it('a transaction of Prisma 8 without its adapter gets an error that names fromPrisma', async () => {
   await server.query('CREATE DATABASE bare')

@@ -36,11 +36,9 @@ it('the queries show what the page says', async () => {
   await orders.enqueueAll(['C-3', 'B-2', 'A-1'].map((sku) => ({ id: sku, payload: { sku } })))
   await (await orders.receive()).deadLetter('sold out')
   await orders.receive()
-  await (await rig.session(`${server.url}?application_name=report`)).query('BEGIN')
   const including = (row: object) => expect.arrayContaining([expect.objectContaining(row)])
   expect(await Promise.all(queries.map((query) => server.query(query)))).toMatchObject([
     including({ relname: 'messages' }),
-    including({ application_name: 'report', state: 'idle in transaction' }),
     [{ id: 'B-2', consumer: 'ann', attempt: 1 }],
     [{ reason: 'sold out', count: '1' }],
     [{ id: 'A-1', state: 'ready', payload: '{"sku":"A-1"}' }],

@@ -225,13 +225,19 @@ it.each([
   expect(await page.locator('main pre').textContent()).toBe(readFileSync(join(ROOT, file), 'utf8').trimEnd())
 })
 
-it.each(['docs/manual/operators', 'reference/api/pipelines'])('draws each marble diagram of %s', async (path) => {
+// Only the reference has the second diagram of `mapPayload`.
+it.each([
+  ['docs/manual/operators', 0],
+  ['reference/api/pipelines', 1],
+])('draws each marble diagram of %s', async (path, more) => {
   const page = await open(`${path}.html`)
   const picture = page.getByRole('img', { name: 'claim d: d from frame 6 to 10 released' })
   const boxes = ['.call.aborted', '.claim.released', '.stop'].map((shape) => picture.locator(shape).boundingBox())
   const [call, claim, stop] = await Promise.all(boxes)
 
-  expect(await page.locator('.diagram').count()).toBe(read('docs/manual/operators.md').match(/^claim a /gm).length)
+  expect(await page.locator('.diagram').count()).toBe(
+    read('docs/manual/operators.md').match(/^claim a /gm).length + more,
+  )
   expect([call.x, call.width]).toEqual([claim.x, claim.width])
   expect(claim.x + claim.width).toBeCloseTo(stop.x)
 })
@@ -246,7 +252,7 @@ it.each(['', 'docs/guarantees.html', 'docs/manual/operators.html', 'reference/ap
 
 it('shows the outline of a long page beside its text on a laptop', async () => {
   const page = await open('docs/manual/outages.html')
-  const entry = await page.locator('.aside').getByRole('link', { name: 'A broken host or a bad deploy' }).boundingBox()
+  const entry = await page.locator('.aside').getByRole('link', { name: 'A service that returns 429' }).boundingBox()
   const text = await page.locator('main').boundingBox()
 
   expect(entry.x).toBeGreaterThan(text.x + text.width)

@@ -1,75 +1,99 @@
 /**
- * Runs of three steps on Redis, beside the flows of BullMQ. Each step gets the result of the one before.
+ * Runs of three steps: on PostgreSQL beside DBOS and OpenWorkflow, and on Redis beside the flows of BullMQ.
  *
- * Words choose the scenarios: `steps '100 kB'`. `--beside COMMIT` adds an earlier build, and `--beside last` the last release.
+ * Each step gets the result of the one before. Alone, a caller awaits the result of each run before it starts the next. When busy,
+ * 16 lanes start runs. With deletion, a round lasts until the store has deleted them all. OpenWorkflow has no call for that.
+ * Words choose the scenarios: `steps postgres alone`. `--beside COMMIT` adds an earlier build, and `--beside last` the last release.
  */
 import { parseArgs } from 'node:util'
 import { ROOT } from '../test/support/releases/live/build-release.ts'
-import { cpuUsOf } from '../test/support/servers/redis-info.ts'
 import { installPeers, installServers } from './support/peers.ts'
-import { Server } from './support/redis/server.ts'
+import { type Place, STORES, type Store } from './support/recommended/stores.ts'
 import { buildInTemp, LAST_RELEASE } from './support/release/last.ts'
 import { Remote } from './support/remote.ts'
 import { runBench } from './support/runner.ts'
 import type { Contender, Scenario } from './support/scenario.ts'
 import type { Verbs } from './support/steps/contender-process.ts'
+import type { Load } from './support/steps/libraries.ts'
 import { chosen, scaled } from './support/trial.ts'
 
-const STEPS = 3
-const LANES = 16
+/** The runs of a round are those on PostgreSQL. */
+const LOADS = {
+  alone: { lanes: 1, runs: 50, resultBytes: 200, deletes: false },
+  busy: { lanes: 16, runs: 300, resultBytes: 200, deletes: false },
+  'with deletion': { lanes: 16, runs: 300, resultBytes: 200, deletes: true },
+  'results of 100 kB': { lanes: 16, runs: 20, resultBytes: 100_000, deletes: false },
+}
+const TIMES_ON_REDIS = 3
+const PEERS = { postgres: ['DBOS', 'OpenWorkflow'], redis: ['BullMQ'] } as const
 
 const { values: options, positionals: words } = parseArgs({
   options: { beside: { type: 'string' } },
   allowPositionals: true,
 })
 const commit = options.beside === 'last' ? LAST_RELEASE : options.beside
-const roots = { Millrace: ROOT, ...(commit && { [`Millrace of ${commit}`]: buildInTemp(commit) }), BullMQ: undefined }
+const builds = [{ suffix: '', root: ROOT }]
+if (commit) builds.push({ suffix: ` of ${commit}`, root: buildInTemp(commit) })
+
+const stores = new Map<string, Promise<Store>>()
+let places = 0
 
 /** Has its own server, so that it does not pay for the upkeep of another. */
-function contender(name: string, root: string | undefined, resultBytes: number, runs: number): Contender {
-  let server: Server
+function contender(name: string, load: Omit<Load, 'target'>, runs: number): Contender {
+  let store: Store
+  let place: Place
   let remote: Remote<Verbs>
-  const serverCpuUs = async (): Promise<number> => cpuUsOf(await server.info())
+  const serverCpuUs = async (): Promise<number> => (await store.serverCpuUs?.()) ?? 0
   return {
     name,
     async setUp() {
-      server = await Server.start()
+      store = await stores.getOrInsertComputed(`${load.store} ${name}`, () => STORES[load.store]())
+      place = await store.newPlace(`bench_${++places}`)
       remote = new Remote(new URL('support/steps/contender-process.ts', import.meta.url), name)
-      await remote.ask('open', { address: server.address, root, steps: STEPS, lanes: LANES, resultBytes })
+      await remote.ask('open', { ...load, target: place.target })
     },
     async run() {
+      await place.tidy?.()
       const [serverBefore, began] = [await serverCpuUs(), performance.now()]
       const nodeUs = await remote.ask('run', runs)
       const [elapsedMs, serverUs] = [performance.now() - began, (await serverCpuUs()) - serverBefore]
-      const operations = runs * STEPS
-      const amounts = { 'server CPU µs per operation': serverUs / operations }
-      return { operations, elapsedMs, cpuUs: nodeUs + serverUs, amounts }
+      const amounts = { 'server CPU µs per operation': serverUs / runs }
+      return { operations: runs, elapsedMs, cpuUs: nodeUs + serverUs, amounts }
     },
     async tearDown() {
       await remote.end()
-      await server.stop()
+      await place.remove?.()
     },
   }
 }
 
-function scenario(size: string, resultBytes: number, runs: number): Scenario {
-  return {
-    title: `results of ${size}`,
-    baseline: 'BullMQ',
-    contenders: Object.entries(roots).map(([name, root]) => contender(name, root, resultBytes, scaled(runs))),
-  }
+function scenariosOn(store: keyof typeof PEERS): Scenario[] {
+  return Object.entries(LOADS).map(([title, { runs, ...load }]) => {
+    const count = scaled(store === 'redis' ? TIMES_ON_REDIS * runs : runs)
+    const ours = builds.flatMap(({ suffix, root }) =>
+      (['run.do', 'run.step'] as const).map((library) =>
+        contender(library + suffix, { ...load, store, library, root }, count),
+      ),
+    )
+    const peers = PEERS[store]
+      .filter((library) => !(load.deletes && library === 'OpenWorkflow'))
+      .map((library) => contender(library, { ...load, store, library }, count))
+    return { title: `${store}: ${title}`, baseline: 'run.do', contenders: [...ours, ...peers] }
+  })
 }
 
 installPeers()
 installServers()
 await runBench({
-  title: `Runs of ${STEPS} steps on Redis, with ${LANES} lanes for the starts and for each worker`,
-  payload: 'JSON with one text of random words, in ASCII',
-  durability: 'no persistence',
-  packages: ['millrace', 'bullmq'],
+  title: 'Runs of three steps',
+  payload: 'JSON with one text of random words, in ASCII. A result has 200 bytes, unless the title says otherwise',
+  durability: 'PostgreSQL waits for the disk, and Redis has no persistence',
+  packages: ['millrace', '@dbos-inc/dbos-sdk', 'openworkflow', 'bullmq'],
   notes: [
-    'An operation is one step. Its CPU time is that of Node and the server together, and includes the start of its run.',
-    'Both libraries keep their finished work, as they do by default.',
+    'An operation is one run. Its CPU time is that of Node and the server together.',
+    'No library waits for a poll. DBOS runs a workflow in the process that starts it, without a queue.',
   ],
-  scenarios: chosen([scenario('200 B', 200, 2_000), scenario('100 kB', 100_000, 100)], words),
+  scenarios: chosen([...scenariosOn('postgres'), ...scenariosOn('redis')], words),
 })
+// This also ends the servers.
+process.exit()

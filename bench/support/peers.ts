@@ -2,6 +2,7 @@
  * Other libraries that benches compare with. They have their own package in `peers/`, so only people who run such a
  * bench download and compile them.
  */
+import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -44,6 +45,11 @@ export async function importPeer<T>(name: string): Promise<T | undefined> {
     console.log(`bench/support/peers: going on without ${name}: ${error instanceof Error ? error.message : error}`)
     return undefined
   }
+}
+
+/** As `importPeer`, for a peer without which a bench means nothing. */
+export async function requirePeer<T>(name: string): Promise<T> {
+  return (await importPeer<T>(name)) ?? assert.fail(`the bench needs ${name}`)
 }
 
 function isInstalled(): boolean {

@@ -1,6 +1,5 @@
 /** pg-boss and graphile-worker. Each interface has only the part of its package that the bench uses. */
-import assert from 'node:assert/strict'
-import { importPeer } from '../peers.ts'
+import { requirePeer } from '../peers.ts'
 
 export type Stop = () => Promise<unknown>
 
@@ -22,12 +21,8 @@ interface Graphile extends Record<'Logger', new (factory: () => () => void) => o
   run(options: object): Promise<{ stop(): Promise<void> }>
 }
 
-async function load<T>(name: string): Promise<T> {
-  return (await importPeer<T>(name)) ?? assert.fail(`the bench needs ${name}`)
-}
-
 export async function startBoss(connectionString: string): Promise<Boss> {
-  const { PgBoss } = await load<Record<'PgBoss', new (options: object) => Boss>>('pg-boss')
+  const { PgBoss } = await requirePeer<Record<'PgBoss', new (options: object) => Boss>>('pg-boss')
   return new PgBoss({ connectionString, supervise: false, schedule: false }).start()
 }
 
@@ -59,7 +54,7 @@ export function pgBossLoop(boss: Boss, fetchOptions: object, handle: () => Promi
 const silence = () => () => {}
 
 export async function graphileUtils(connectionString: string): ReturnType<Graphile['makeWorkerUtils']> {
-  const { makeWorkerUtils, Logger } = await load<Graphile>('graphile-worker')
+  const { makeWorkerUtils, Logger } = await requirePeer<Graphile>('graphile-worker')
   return makeWorkerUtils({ connectionString, logger: new Logger(silence) })
 }
 
@@ -69,7 +64,7 @@ export async function startGraphile(
   { concurrency, hasBatches }: { readonly concurrency: number; readonly hasBatches: boolean },
   job: () => Promise<void>,
 ): Promise<Stop> {
-  const { run, Logger } = await load<Graphile>('graphile-worker')
+  const { run, Logger } = await requirePeer<Graphile>('graphile-worker')
   const batches = { localQueue: { size: concurrency + 1 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 }
   const options = { logger: new Logger(silence), noHandleSignals: true, preset: { worker: hasBatches ? batches : {} } }
   const runner = await run({ connectionString, concurrency, taskList: { job }, ...options })

@@ -1,5 +1,6 @@
 /** Finds what the operators of one box wait for: a promise, an inner Observable or anything else that a value has begun. */
 import type { Subscription } from 'rxjs'
+import { isSubscriber } from '../../async/subscriber.ts'
 import { finalizersOf, joined, type Link, mayKeepValues } from './links.ts'
 import { fed, isWait, markFed, markWired } from './wiring.ts'
 
@@ -21,6 +22,16 @@ export class Inside {
 
   get innerWait(): Subscription | undefined {
     return this.#innerWaits.find((wait) => wait && !wait.closed)
+  }
+
+  /**
+   * Whether the latest value has begun a promise or an inner Observable, in a box of one operator. That is the newest subscriber of
+   * its output. A search would pass the input of each group, for each value.
+   */
+  get hasBegunWork(): boolean {
+    if (this.hiddenRoots) return this.findWait(isSubscriber) !== undefined
+    const newest = finalizersOf(this.output).findLast(isSubscriber)
+    return newest !== undefined && isWait(newest)
   }
 
   onInput(links: readonly Link[]): void {

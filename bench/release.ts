@@ -1,7 +1,7 @@
 /**
- * The processor time of each feature beside the better of the last two releases, as its keys, groups, lanes or batches grow.
+ * The processor time of each feature beside the last release, as its keys, groups, lanes or batches grow.
  *
- * The default run is in memory and on Redis. Words choose the stores, and the dimensions or the loads of
+ * The default run is in memory and on Redis, and takes about eight minutes. Words choose the stores, and the dimensions or the loads of
  * `support/release/features.ts`, as in `release memory groups` or `release postgres fan-out`. `--commit A,B` names other earlier
  * builds, and `--subject C` measures a commit instead of the working tree. A ratio of 1.5 or more is marked.
  * Processor time suffers little from a busy machine, but confirm a marked load by running it alone, with `--rounds 21`.
@@ -14,7 +14,7 @@ import { installServers } from './support/peers.ts'
 import { STORES, type Store } from './support/recommended/stores.ts'
 import type { Verbs } from './support/release/feature-process.ts'
 import { FEATURES, LANES } from './support/release/features.ts'
-import { buildInTemp, LAST_RELEASE, RELEASE_BEFORE_LAST } from './support/release/last.ts'
+import { buildInTemp, LAST_RELEASE } from './support/release/last.ts'
 import { Remote } from './support/remote.ts'
 import { formatNumber, formatTable } from './support/report.ts'
 import { pairedRatio, quantile } from './support/statistics.ts'
@@ -23,9 +23,12 @@ import { chosenOf, isTrial, refuseUnknown, scaled } from './support/trial.ts'
 const STORE_NAMES = ['memory', 'sqlite', 'redis', 'postgres'] as const
 type StoreName = (typeof STORE_NAMES)[number]
 
-const SIZES = [1, 10, 100].map((times) => times * scaled(100))
-/** The largest size would take minutes for each load on a server or a disk. */
-const STORED_SIZES = SIZES.slice(0, -1)
+const SMALL = scaled(100)
+/** The large size of memory would take minutes for each load on a server or a disk. */
+const [SIZES, STORED_SIZES] = [
+  [SMALL, 100 * SMALL],
+  [SMALL, 10 * SMALL],
+]
 const MARKED_RATIO = 1.5
 /** A round repeats a load until it has taken this processor time, so that one garbage collection changes little. */
 const ROUND_US = scaled(80_000)
@@ -33,14 +36,14 @@ const ROUNDS = isTrial ? 1 : 3
 /** A ratio from `DOUBTFUL_RATIO` on gets more rounds, because the compiler and the collector can double a short round. */
 const [DOUBTFUL_RATIO, DOUBTFUL_ROUNDS] = [1.25, isTrial ? 1 : 9]
 /** No further round of a size begins after this time, unless `--rounds` asks for it. */
-const MAX_MS = 5_000
-/** An earlier build that needs this much longer for a round is given up, because its cost may be quadratic. */
+const MAX_MS = 3_000
+/** A build that needs longer for a round is given up, because its cost may be quadratic. */
 const PATIENCE_MS = 30_000
 const GIVEN_UP = Number.POSITIVE_INFINITY
 
 const { values: options, positionals: words } = parseArgs({
   options: {
-    commit: { type: 'string', default: `${LAST_RELEASE},${RELEASE_BEFORE_LAST}` },
+    commit: { type: 'string', default: LAST_RELEASE },
     subject: { type: 'string' },
     rounds: { type: 'string', default: '1' },
   },
@@ -100,7 +103,6 @@ async function runRound({ store, process }: Side, size: number): Promise<number>
 /** Runs a round on all sides at the same time, so a busy machine slows down all. `before` has the costs of the last round. */
 async function runAll(sides: readonly Side[], size: number, before: readonly number[] = []): Promise<number[]> {
   const rounds = sides.map((side, index) => (before[index] === GIVEN_UP ? undefined : runRound(side, size)))
-  await rounds[0]
   const tooLate = sleep(PATIENCE_MS, GIVEN_UP, { ref: false })
   const costs = await Promise.all(rounds.map((round) => (round ? Promise.race([round, tooLate]) : GIVEN_UP)))
 
@@ -121,8 +123,8 @@ interface Comparison {
 
 async function compare(sides: readonly Side[], feature: string, size: number): Promise<Comparison> {
   const closers = await Promise.all(sides.map((side) => open(side, feature, size)))
-  // The smallest size comes first, and warms the code up for all sizes.
-  const warmUp = size === SIZES[0] && !isTrial ? await runAll(sides, size) : undefined
+  // The small size comes first, and warms the code up for both.
+  const warmUp = size === SMALL && !isTrial ? await runAll(sides, size) : undefined
 
   const rounds: number[][] = []
   const costsOf = (side: number): number[] => rounds.map((round) => round[side] as number)
@@ -149,10 +151,10 @@ async function report(store: StoreName, roots: readonly string[]): Promise<strin
     const row = [feature]
     for (const size of sizes) {
       const { costs, ratio } = await compare(sides, feature, size)
-      const isMarked = ratio >= MARKED_RATIO
+      const isMarked = ratio >= MARKED_RATIO || !Number.isFinite(costs[0])
       if (isMarked) marked.push(`${store} ${feature} at ${size}`)
       const figures = costs.map((cost) => (Number.isFinite(cost) ? formatNumber(cost) : 'given up'))
-      row.push(...figures, `${ratio.toFixed(2)}${isMarked ? ' SLOWER' : ''}`)
+      row.push(...figures, `${Number.isFinite(ratio) ? ratio.toFixed(2) : '-'}${isMarked ? ' SLOWER' : ''}`)
     }
     return row
   }
@@ -177,7 +179,7 @@ console.log(
     notes: [
       `A load of size n has n operations, such as messages or steps, and n of its dimension. Otherwise it has ${LANES} lanes.`,
       'A figure is the µs of the process and its server for one operation, as the median of the rounds.',
-      'A ratio compares with the better earlier build.',
+      'A ratio compares with the best earlier build.',
     ],
     scenarios: [],
   }),

@@ -28,6 +28,8 @@ export const STEP = '@step/'
 export const RUN = '@run/'
 /** The messages of closures that have outlived their activation. A delayed one is the lease of such closures. */
 export const ATTEMPTS = `${RUN}attempts/`
+/** The marker of an open run. A caller that waits for the end of the run watches its outcome. */
+export const OPEN = `${RUN}open/`
 /** The header of a step. Its value is the id of the run. */
 export const RUN_HEADER = 'millrace-run'
 /** The header of a schedule's message. Its value is the instant of the slot. */
@@ -87,6 +89,11 @@ export function holdsRecords(queue: string): boolean {
 /** Whether a queue of this name belongs to a topic, or holds records. */
 export function isReserved(queue: string): boolean {
   return queue.startsWith(TOPIC) || holdsRecords(queue)
+}
+
+/** Whether a caller may wait for the outcome of a message. In the queue of a workflow, each step ends messages that nobody awaits. */
+export function mayBeWatched(queue: string, id: string): boolean {
+  return !queue.startsWith(WORKFLOW) || id.startsWith(OPEN)
 }
 
 export function requestId(timeoutMs: number, unique: string): string {

@@ -8,6 +8,8 @@ import * as millrace from 'millrace'
 import { postgresBackend } from 'millrace/postgres'
 import { redisBackend } from 'millrace/redis'
 import { sqliteBackend } from 'millrace/sqlite'
+import { Workflow } from 'millrace/workflow'
+import pg from 'pg'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { range } from '../../../conformance/wait.ts'
 import { startPostgres } from '../../support/servers/postgres/server.ts'
@@ -78,6 +80,31 @@ it.for(Object.keys(STORES))('a message on %s stays within its budget', async (st
 
   for (const [figure, budget] of Object.entries(BUDGETS[store]))
     expect.soft((after[figure] - before[figure]) / MESSAGES, figure).toBeLessThanOrEqual(budget)
+})
+
+it('a lone run of three closures on postgres, whose caller awaits its result, stays within its budget of calls', async () => {
+  const server = await startPostgres()
+  const backend = postgresBackend(server.url)
+  onTestFinished(() => backend.close().finally(() => server.stop()))
+  const workflow = new Workflow('w', { backend })
+  const stop = new AbortController()
+  async function threeClosures(run) {
+    for (const name of ['a', 'b', 'c']) await run.do(name, () => 1)
+  }
+  const working = workflow.work(threeClosures, { signal: stop.signal })
+  const query = vi.spyOn(pg.Client.prototype, 'query')
+  onTestFinished(() => query.mockRestore())
+  const calls: number[] = []
+  for (const _ of range(10)) {
+    query.mockClear()
+    await workflow.outcome((await workflow.start(null)).id)
+    calls.push(query.mock.calls.length)
+  }
+  stop.abort()
+  await working
+
+  // The first run makes the schema, and others meet a poll or a report.
+  expect(Math.min(...calls)).toBeLessThanOrEqual(13)
 })
 
 it.for(['sqlite', 'redis'])('a claim on %s reads as much with 100,000 limits of keys as with ten', async (store) => {

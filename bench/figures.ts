@@ -1,7 +1,7 @@
 /**
  * Measures all figures of the page on performance and of the README, and writes them there. Needs an idle machine.
  *
- * It runs the benches of `support/figures/plan.ts` one after the other, which takes about fifteen minutes. At the end it prints
+ * It runs the benches of `support/figures/plan.ts` one after the other, which takes about ten minutes. At the end it prints
  * the rates, and how far the run is from each goal.
  * `--into FOLDER` writes the copies of both pages in that folder instead, and a trial needs this option.
  * `--resume` keeps the results of the benches that the last run has finished.

@@ -1,9 +1,9 @@
 /**
- * The rates of `runWorker`, of plain `work` and of other libraries, in one table for each store.
+ * The rates of `runWorker` and of other libraries, in one table for each store.
  *
  * The processes of a library serve all columns, and the libraries of a store take turns. The bench `recommended` has
- * the same loads in longer rounds, with their spread and their processor times.
- * `--distance 1` measures only `runWorker` and its like, with Redis and PostgreSQL 1 ms away.
+ * the same loads in longer rounds, with their spread, their processor times and plain `work`.
+ * `--distance 1` measures only Redis and PostgreSQL, 1 ms away, without one lane and without `prefetch`.
  */
 import { parseArgs } from 'node:util'
 import { headerOf } from './support/header.ts'
@@ -27,7 +27,7 @@ const PREFETCH = 54
 const ALL_LOADS: readonly Load[] = [{ ...README_LOAD, lanes: 1 }, README_LOAD, { ...README_LOAD, lanes: 64 }]
 
 /** The compiler needs some seconds of work first, and more for the library with more code. */
-const WARM_UP_ROUNDS = isTrial ? 0 : 3
+const WARM_UP_ROUNDS = isTrial ? 0 : 2
 
 const { values: options } = parseArgs({ options: { distance: { type: 'string' } } })
 const isBrief = options.distance !== undefined
@@ -35,11 +35,8 @@ const isBrief = options.distance !== undefined
 async function measure(name: StoreName, loads: readonly Load[]): Promise<void> {
   const nextDoor = await STORES[name]()
   const store = options.distance ? atDistance(nextDoor, Number(options.distance)) : nextDoor
-  const all = entrantsOn(name, [])
-  const entrants =
-    loads === ALL_LOADS
-      ? all.toSpliced(2, 0, withPrefetch(name, PREFETCH))
-      : all.filter(({ name }) => name !== 'plain work')
+  const usual = entrantsOn(name, []).filter(({ name }) => name !== 'plain work')
+  const entrants = loads === ALL_LOADS ? usual.toSpliced(2, 0, withPrefetch(name, PREFETCH)) : usual
   const rows = entrants.map((entrant) => ({ fleet: new Fleet(entrant, store), rates: loads.map((): number[] => []) }))
   for (const { fleet } of rows) {
     await fleet.start(1)
@@ -76,7 +73,7 @@ installPeers()
 installServers()
 console.log(
   headerOf({
-    title: 'runWorker without keys and with 1,000 keys, beside plain work and other libraries',
+    title: 'runWorker without keys and with 1,000 keys, beside other libraries',
     payload: '200 bytes of JSON',
     durability: 'SQLite, PostgreSQL and etcd wait for the disk, and Redis has no persistence',
     packages: ['millrace', 'bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob'],

@@ -15,14 +15,14 @@ import { runBench } from './support/runner.ts'
 import type { Contender, Scenario } from './support/scenario.ts'
 import type { Verbs } from './support/steps/contender-process.ts'
 import type { Load } from './support/steps/libraries.ts'
-import { chosen, scaled } from './support/trial.ts'
+import { chosen, ROUNDS, scaled } from './support/trial.ts'
 
 /** The runs of a round are those on PostgreSQL. */
 const LOADS = {
-  alone: { lanes: 1, runs: 50, resultBytes: 200, deletes: false },
-  busy: { lanes: 16, runs: 300, resultBytes: 200, deletes: false },
-  'with deletion': { lanes: 16, runs: 300, resultBytes: 200, deletes: true },
-  'results of 100 kB': { lanes: 16, runs: 20, resultBytes: 100_000, deletes: false },
+  'alone, results of 200 B': { lanes: 1, runs: 50, resultBytes: 200, deletes: false },
+  'busy, results of 200 B': { lanes: 16, runs: 300, resultBytes: 200, deletes: false },
+  'with deletion, results of 200 B': { lanes: 16, runs: 300, resultBytes: 200, deletes: true },
+  'large results of 100 kB': { lanes: 16, runs: 20, resultBytes: 100_000, deletes: false },
 }
 const TIMES_ON_REDIS = 3
 const PEERS = { postgres: ['DBOS', 'OpenWorkflow'], redis: ['BullMQ'] } as const
@@ -86,13 +86,14 @@ installPeers()
 installServers()
 await runBench({
   title: 'Runs of three steps',
-  payload: 'JSON with one text of random words, in ASCII. A result has 200 bytes, unless the title says otherwise',
+  payload: 'JSON with one text of random words, in ASCII',
   durability: 'PostgreSQL waits for the disk, and Redis has no persistence',
   packages: ['millrace', '@dbos-inc/dbos-sdk', 'openworkflow', 'bullmq'],
   notes: [
     'An operation is one run. Its CPU time is that of Node and the server together.',
     'No library waits for a poll. DBOS runs a workflow in the process that starts it, without a queue.',
   ],
+  rounds: ROUNDS,
   scenarios: chosen([...scenariosOn('postgres'), ...scenariosOn('redis')], words),
 })
 // This also ends the servers.

@@ -1,7 +1,5 @@
 /** The texts that `figures.ts` writes. Each has a place of its name in the page on performance. */
-import { COLUMNS, hasMeasuredMachine, type LoadName, type StoreName, titleOf } from '../fleet/loads.ts'
 import { versionOf } from '../header.ts'
-import { BUSY } from '../recommended/fleet.ts'
 import type { Run } from './plan.ts'
 import { factor, figure, type Results, table } from './results.ts'
 
@@ -15,18 +13,25 @@ const RIVALS = {
   postgres: { runWorker: 'pg-boss', [KEYED]: 'pg-boss with groups' },
 }
 type Ours = keyof typeof RIVALS.redis
-const PEERS = ['bullmq', 'groupmq', 'bee-queue', 'pg-boss', 'graphile-worker', 'plainjob']
-const WORKERS = 16
-/** Marks a figure that the cores of the machine have limited. */
-const MARK = '†'
+const PEERS = [
+  'bullmq',
+  'groupmq',
+  'bee-queue',
+  'pg-boss',
+  'graphile-worker',
+  'plainjob',
+  '@dbos-inc/dbos-sdk',
+  'openworkflow',
+]
 
 /** The names that the page gives to the contenders of the benches, where those differ. */
 const LABELS: Readonly<Record<string, string>> = {
   runWorker: '**Millrace**',
   [KEYED]: '**Millrace** with keys',
   'runWorker with prefetch': '**Millrace** with `prefetch`',
-  'plain work': '**Millrace**, plain `work`',
   Millrace: '**Millrace**',
+  'run.do': '**Millrace**, `run.do`',
+  'run.step': '**Millrace**, `run.step`',
   'etcd by hand': 'a bare loop',
   today: '**Millrace**',
 }
@@ -57,15 +62,6 @@ export function ratioOf(results: Results, store: keyof typeof RIVALS, ours: Ours
   return results.ratio(`${store}: ${lanes} lanes`, ours, RIVALS[store][ours])
 }
 
-function shareOf({ fleet }: Run, store: StoreName, load: LoadName, library = 'Millrace'): string {
-  const figureOf = (column: string): number => fleet.median(titleOf(store, load, WORKERS), library, column)
-  return figureOf(COLUMNS.share).toFixed(2) + (hasMeasuredMachine(figureOf) ? MARK : '')
-}
-
-function requestMsOf({ request }: Run, store: Store, quantity = 'p50 ms'): string {
-  return figure(request.median(`${store}:`, 'Millrace', quantity))
-}
-
 function summary({ overview, distant }: Run): string {
   const cellsOf = (ratioAt: (results: Results, lanes: number) => number): string[] =>
     [overview, distant].map((results) => [10, 64].map((lanes) => factor(ratioAt(results, lanes))).join(' and '))
@@ -85,16 +81,9 @@ function summary({ overview, distant }: Run): string {
   return table(['the rate of `runWorker` on', 'divided by that of', 'next door', '1 ms away'], rows)
 }
 
-function ways({ ways: results }: Run): string {
-  const rows = results
-    .contenders('1 ms away: 4 lanes')
-    .map((way) => [way, ...[4, 64].map((lanes) => results.median(`1 ms away: ${lanes} lanes`, way, BUSY).toFixed(2))])
-  return withCaption(table(['way', '4 lanes', '64 lanes'], rows), 'The share of the lanes that work', results)
-}
-
 function setting({ setting: { version, date, host, programs } }: Run): string {
   return [
-    `Unless a section names another, the results come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
+    `All results come from one run of Millrace ${version} on ${date}, on one machine: ${host}.`,
     `The same machine ran the workers and the servers: ${programs.join(', ')}.`,
     `The other libraries were ${PEERS.map((name) => `${name} ${versionOf(name)}`).join(', ')}.`,
   ].join('\n')
@@ -111,18 +100,6 @@ function rates(run: Run): string {
   const rows = rowsOf(run.overview, Object.keys(STORES) as Store[], (store) => `${store}: 10 lanes`, cellsOf)
   const head = ['store', 'library', '1 lane', '10 lanes', '64 lanes']
   return withCaption(table(head, rows), 'Messages a second', run.overview)
-}
-
-function fleet(run: Run): string {
-  const scenarioOf = (store: Store): string => titleOf(store as StoreName, 'plain', WORKERS)
-  const rows = rowsOf(run.fleet, ['redis', 'postgres', 'etcd'], scenarioOf, (store, library) => [
-    shareOf(run, store as StoreName, 'plain', library),
-    library === 'Millrace' ? shareOf(run, store as StoreName, 'keys') : '',
-    ...[COLUMNS.requests, COLUMNS.serverMs].map((each) => figure(run.fleet.median(scenarioOf(store), library, each))),
-  ])
-  const text = table(['store', 'library', 'share', 'share with keys', 'requests', 'ms of the server'], rows)
-  const remark = text.includes(MARK) ? ` ${MARK} marks a result that the machine's cores have limited.` : ''
-  return withCaption(text, 'The last two columns are for one job without keys', run.fleet) + remark
 }
 
 function waking({ waking: results }: Run): string {
@@ -152,20 +129,18 @@ function lone({ lone: results }: Run): string {
 }
 
 function steps({ steps: results }: Run): string {
-  const titles = ['results of 200 B', 'results of 100 kB']
-  const rows = ['Millrace', 'BullMQ'].map((contender) => [
+  const loads = ['alone', 'busy', 'with deletion']
+  const quantity = 'CPU µs per operation'
+  const rows = results.contenders('postgres: alone').map((contender) => [
     labelOf(contender),
-    ...titles.map((title) => cpuOf(results, title, contender, 'CPU µs per operation')),
+    ...loads.map((load) => {
+      const title = `postgres: ${load}`
+      return results.contenders(title).includes(contender)
+        ? figure(results.median(title, contender, quantity) / 1_000)
+        : ''
+    }),
   ])
-  return withCaption(table(['library', ...titles], rows), 'Microseconds of CPU time for one step', results)
-}
-
-function request(run: Run): string {
-  const rows = (['redis', 'postgres'] as const).map((store) => [
-    STORES[store],
-    ...['p50 ms', 'p99 ms'].map((each) => requestMsOf(run, store, each)),
-  ])
-  return withCaption(table(['store', 'median', 'p99'], rows), 'Milliseconds', run.request)
+  return withCaption(table(['library', ...loads], rows), 'Milliseconds of CPU time for one run', results)
 }
 
 function coldStart({ coldStart: results }: Run): string {
@@ -177,4 +152,4 @@ function coldStart({ coldStart: results }: Run): string {
   return table(['library', 'files of code', 'ms of CPU time'], rows)
 }
 
-export const PLACES = { summary, setting, rates, ways, fleet, lone, steps, waking, request, coldStart }
+export const PLACES = { summary, rates, lone, waking, steps, coldStart, setting }

@@ -9,15 +9,12 @@ export interface Step {
 }
 
 export const PLAN = {
-  overview: { command: ['overview'], seconds: 90 },
-  distant: { command: ['overview', '--distance', '1'], seconds: 35 },
-  ways: { command: ['ways'], seconds: 30 },
-  fleet: { command: ['fleet', 'plain', 'keys', '16'], seconds: 4 },
-  lone: { command: ['lone'], seconds: 12 },
-  steps: { command: ['steps'], seconds: 20 },
-  request: { command: ['request'], seconds: 5 },
-  waking: { command: ['waking', 'latency'], seconds: 15 },
-  coldStart: { command: ['cold-start', 'on Redis'], seconds: 10 },
+  overview: { command: ['overview'], seconds: 75 },
+  distant: { command: ['overview', '--distance', '1'], seconds: 30 },
+  lone: { command: ['lone'], seconds: 6 },
+  waking: { command: ['waking', 'latency'], seconds: 8 },
+  steps: { command: ['steps', 'postgres:', '200 B'], seconds: 15 },
+  coldStart: { command: ['cold-start', 'on Redis'], seconds: 8 },
 } satisfies Record<string, Step>
 
 export type StepName = keyof typeof PLAN

@@ -2,12 +2,15 @@
 import { deadLetter, mergeMap, pipe, RetryAfter, runWorker } from 'millrace'
 import { NonRetryableError, type Run, type StepError } from 'millrace/workflow'
 import { describe, expect, it } from 'vitest'
-import { DAY, inVirtualTime, range, until, untilStep, wait } from '../../support/workflow/world.ts'
+import { DAY, inVirtualTime, range, until, untilStep, viewOf, wait } from '../../support/workflow/world.ts'
 import { deskIn, statesOf } from './desk.ts'
 
 const FOUR = { concurrency: 4 }
 const declined = () => Promise.reject(new NonRetryableError('declined'))
 const sentTo = async (queue) => (await queue.stats()).enqueuedTotal
+
+/** Each needs a batch of its own. */
+const LARGE_INPUTS = Array(60).fill('x'.repeat(10_000))
 
 describe('a bounded map', () => {
   it('keeps its places filled, and calls the function once', () =>
@@ -22,6 +25,21 @@ describe('a bounded map', () => {
       expect(result).toEqual([range(40), 100])
       expect(desk).toMatchObject({ begun: range(40), mostAtOnce: 4 })
       expect(calls).toBe(1)
+    }))
+
+  it('fills its places with large inputs in few acks', () =>
+    inVirtualTime(async (world) => {
+      let acks = 0
+      const backend = viewOf(world.backend, (verb, call, [commands]) => {
+        if (verb === 'settle' && JSON.stringify(commands).includes(`"queue":"${large.name}"`)) acks += 1
+        return call()
+      })
+      const large = world.task(undefined, { backend })
+      const order = world.flow((run) => run.map('m', large, LARGE_INPUTS, { concurrency: 20 }), { backend })
+      await order.start(null)
+      await wait(1_000)
+      expect(await large.size()).toBe(20)
+      expect(acks).toBe(2)
     }))
 
   it.each([0, 1.5, '4', Number.NaN])('refuses the concurrency %s', (concurrency) =>
@@ -104,6 +122,17 @@ describe('while a bounded map waits', () => {
       const desk = deskIn(world, undefined, { limits: { maxLength: 3 } }, { concurrency: 1 })
       await world.play((run) => run.map('m', desk.queue, range(20), { concurrency: 10 }))
       expect(desk.begun).toEqual(range(20))
+    }))
+
+  it('for room in a queue whose limit was lowered, its large inputs go on', () =>
+    inVirtualTime(async (world) => {
+      const desk = deskIn(world, () => wait(10))
+      const order = world.flow((run) => run.map('m', desk.queue, LARGE_INPUTS, { concurrency: 20 }))
+      await order.start(null, { id: 'r' })
+      await wait(5)
+      await desk.queue.configure({ limits: { maxLength: 1 } })
+      expect((await order.outcome('r')).state).toBe('done')
+      expect(desk.begun).toHaveLength(LARGE_INPUTS.length)
     }))
 
   it('for a new worker with another concurrency, it keeps its own', () =>

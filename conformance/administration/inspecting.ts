@@ -155,6 +155,33 @@ export const inspecting: Concern = {
     ),
 
     scenario(
+      'newestDeadLetters with a key skips no letter of that key',
+      (bench) =>
+        onStage(bench, {}, async (stage) => {
+          const key = 'ä"\\'
+          const own = [0, 1, 2, 99, 100, 101, 250].map(String)
+          const keyOf = (id: string) => (own.includes(id) ? key : 'other')
+          for (const from of [0, 100, 200])
+            await bury(
+              stage,
+              range(100).map((n) => String(from + n)),
+              undefined,
+              keyOf,
+            )
+          const listed: string[] = []
+          let after: string | undefined
+          do {
+            const page = await stage.driver.newestDeadLetters?.({ key, limit: 2, ...(after && { after }) })
+            assert.ok(page && page.items.length <= 2)
+            listed.push(...page.items.filter((letter) => letter.key === key).map(({ id }) => id))
+            after = page.next
+          } while (after)
+          assert.deepEqual(listed, own.toReversed())
+        }),
+      havingVerb('newestDeadLetters'),
+    ),
+
+    scenario(
       'findHeads pages through each state, and leaves out the heads that have a partner',
       (bench) =>
         onStage(bench, {}, async (stage) => {
@@ -176,8 +203,13 @@ export const inspecting: Concern = {
 }
 
 /** Makes dead letters in the order of the ids. */
-async function bury(stage: Stage, ids: readonly string[], bytes = Buffer.from('x')): Promise<void> {
-  await stage.put(...ids.map((id) => ({ id, bytes })))
+async function bury(
+  stage: Stage,
+  ids: readonly string[],
+  bytes = Buffer.from('x'),
+  keyOf?: (id: string) => string,
+): Promise<void> {
+  await stage.put(...ids.map((id) => ({ id, bytes, ...(keyOf && { key: keyOf(id) }) })))
   const claims = await stage.claim(ids.length)
   const commands = claims.map(({ id, token }) => ({ id, token, kind: 'dead-letter', reason: `${id} failed` }) as const)
   await stage.driver.settle(commands, stage.token())

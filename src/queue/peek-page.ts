@@ -53,7 +53,7 @@ async function readPage<T>(queue: OpenQueue<T>, state: PageState, page: Page): P
 async function readOfKey<T>(queue: OpenQueue<T>, key: string, state: PageState, page: Page): Promise<MessagePage<T>> {
   const counted = { ...page, withTotal: true }
   if (state === 'dead') {
-    const found = await searchKey(queue, key, counted, (driver, part) => driver.newestDeadLetters(part))
+    const found = await searchKey(queue, key, counted, (driver, part) => driver.newestDeadLetters({ ...part, key }))
     return shown(found, (stored) => toDeadLetter(queue, stored))
   }
   if (state === 'finished') {

@@ -37,7 +37,8 @@ async function fill(backend: Backend): Promise<void> {
   const client = new DriverClient(backend, 'jobs')
   for (const [state, count] of Object.entries(COUNTS)) {
     const entry = { payload: 'x'.repeat(1_000), delayMs: state === 'delayed' ? HOUR_MS : 0 }
-    for (let stored = 0; stored < scaled(count); stored += BATCH) await queue.enqueueAll(Array(BATCH).fill(entry))
+    for (let stored = 0; stored < scaled(count); stored += BATCH)
+      await queue.enqueueAll([{ ...entry, key: 'rare' }, ...Array(BATCH - 1).fill(entry)])
     while (state !== 'ready' && (await queue.size()) > 0) {
       const claims = await client.claim(BATCH, { leaseMs: HOUR_MS })
       const commands = claims.map(({ id, token }) => ({ id, token, ...ENDS[state] }))
@@ -80,4 +81,9 @@ it.for(Object.keys(STORES))('on %s, ten jobs and their total take three requests
       expect.soft(bytes, `the bytes of the ${page} page of ${state}`).toBeLessThanOrEqual(50_000)
     }
   }
+
+  wire = { requests: '', replies: '' }
+  const { total } = await queue.peekPage({ state: 'dead', key: 'rare', limit: 10 })
+  expect(total).toBe(scaled(COUNTS.dead) / BATCH)
+  expect(wire.replies.length, 'the bytes of the dead letters of one key').toBeLessThanOrEqual(scaled(50_000))
 })

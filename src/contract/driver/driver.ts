@@ -32,6 +32,7 @@ import type { ExportedMessage, ExportedQueue, ExportSelection, ImportBatch } fro
 import type { DriverFeatures } from './features.ts'
 import type { Hint } from './hints.ts'
 import type {
+  DeadPage,
   Explanation,
   FoundHeads,
   HeadSearch,
@@ -296,7 +297,7 @@ export interface QueueDriver {
   /** Returns the newest dead letters, newest first: `limit` at most, and no more bytes than a page has. */
   lastDeadLetters?(limit: number): Promise<readonly StoredDeadLetter[]>
   /** As `deadLetters`, but newest first. The cost depends on the page, and not on the number of dead letters. */
-  newestDeadLetters?(page: Page): Promise<Paged<StoredDeadLetter>>
+  newestDeadLetters?(page: DeadPage): Promise<Paged<StoredDeadLetter>>
   /** Returns a page of the history, newest first. The cost depends on the page, and not on the size of the history. */
   finished?(page: HistoryPage): Promise<PagedHistory>
   /** Deletes a bounded number of finished messages that the setting `history` no longer keeps. Returns whether more may be left. */

@@ -1,35 +1,42 @@
 /**
- * The later pages of the verb `newestDeadLetters`. The functions of the schema read only the first page.
+ * The later pages of the verb `newestDeadLetters`, and those of one key. The functions of the schema read only the first page.
  *
  * A plain statement finds the ids, so a listing needs no migration.
  */
-import type { Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
+import type { DeadPage, Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
 import { pageOfDeadLetters } from '../lifecycle/administration.ts'
+import { cursorNumberOf } from '../lifecycle/history.ts'
 import type { QueueStore } from '../lifecycle/queue-store.ts'
 import type { Database } from './connection/database.ts'
+import type { ExactSet } from './working-set/exact-set.ts'
 import { fromText, toText } from './working-set/rows.ts'
 
 type Death = readonly [id: string, number: number]
 
-/** Finds the deaths before a number, newest first. One death more than `limit` shows that another page follows. */
-export async function findDeaths(database: Database, queue: string, before: number, limit: number): Promise<Death[]> {
+/** Finds the deaths of a page, newest first. One death more than `limit` shows that another page follows. */
+export async function findDeaths(database: Database, queue: string, page: DeadPage): Promise<Death[]> {
+  const { key, limit } = page
   const statement = `
     SELECT json_build_array(id, ended)
     FROM ${database.schema}.messages
-    WHERE queue = $1 AND state = 'dead' AND ended > 0 AND ended < $2::bigint
+    WHERE queue = $1 AND state = 'dead' AND ended > 0 AND ended < $2::bigint ${key === undefined ? '' : 'AND key = $4'}
     ORDER BY ended DESC
     LIMIT $3::bigint + 1`
-  const values = [database.target.charset.escape(toText(queue)), String(before), String(limit)]
+  const stored = (name: string): string => database.target.charset.escape(toText(name))
+  const before = cursorNumberOf(page) ?? Number.MAX_SAFE_INTEGER
+  const values = [stored(queue), String(before), String(limit), ...(key === undefined ? [] : [stored(key)])]
   const rows = await database.use((session) => session.query(statement, values))
   return rows.map((row) => JSON.parse(row as string) as Death).map(([id, number]) => [fromText(id), number])
 }
 
 /** Reads the letters of these deaths. Leaves out those that were requeued or purged since the search. */
-export function readLetters(queue: QueueStore, deaths: readonly Death[], limit: number): Paged<StoredDeadLetter> {
+export function readLetters(queue: QueueStore, deaths: readonly Death[], page: DeadPage): Paged<StoredDeadLetter> {
+  const { limit } = page
   const letters = deaths.slice(0, limit).flatMap(([id, number]) => {
     const message = queue.read(id)
     return message?.state === 'dead' && message.ending?.number === number ? [message] : []
   })
+  if (page.withoutPayloads) (queue as ExactSet).loadIdsBriefly()
   const last = deaths.length > limit && deaths[limit - 1]
-  return { ...(last && { next: String(last[1]) }), ...pageOfDeadLetters(queue, letters, limit) }
+  return { ...(last && { next: String(last[1]) }), ...pageOfDeadLetters(queue, letters, page) }
 }

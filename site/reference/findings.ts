@@ -66,7 +66,7 @@ const OF_A_WORKFLOW: Record<WorkflowFinding['code'], Scene> = {
   paused: onWorkflow([], { isPaused: true }),
   waiting: onWorkflow([(run) => run.waitFor('approval')]),
   limited: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 4, limits: { maxRunning: 1 } }),
-  unchecked: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 200 }),
+  unchecked: onWorkflow([(run) => run.sleep('cool-off', 60_000)], { runs: 1_100 }),
 }
 
 export async function findingsPage(): Promise<ReferencePage> {

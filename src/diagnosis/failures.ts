@@ -3,6 +3,7 @@
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { looksLikeOutage } from '../engine/recovery/symptoms/stored-errors.ts'
+import { FEW_FAILURES } from '../engine/reports/health.ts'
 import { outageOf } from '../engine/store/stored-wait.ts'
 import { groupOf, headlineOf } from './errors.ts'
 import { MINUTE_MS } from './words.ts'
@@ -16,7 +17,8 @@ export interface Failures {
   readonly at: number
   /** How many of them lie within a minute of `at`. */
   readonly countInMinute: number
-  readonly maxAttempts: number
+  /** How many of them have failed three times or more. */
+  readonly persistent: number
   /** The most frequent group of errors, how many of the messages are in it, and the id of one of them. */
   readonly group: string
   readonly countOfGroup: number
@@ -52,7 +54,7 @@ export function summarize(failed: readonly Failed[], isPartial: boolean): Failur
     isPartial,
     at: first.at,
     countInMinute: failed.filter(({ at }) => Math.abs(at - first.at) < MINUTE_MS).length,
-    maxAttempts: Math.max(...failed.map(({ attempts }) => attempts)),
+    persistent: failed.filter(({ attempts }) => attempts >= FEW_FAILURES).length,
     group,
     countOfGroup: largest.count,
     id: example.id,

@@ -1,16 +1,26 @@
 /**
  * Reads the samples of runs for the diagnosis of a workflow. Each sample has a bound, and says whether it is whole.
  */
+
+import type { WorkflowFinding } from '../contract/monitoring/finding.ts'
+import type { RunChoice } from '../contract/monitoring/run-choice.ts'
 import { type ListedRun, ListReader, runsIn } from '../workflow/listing/list-reader.ts'
 import { type Band, listRuns, MAX_COUNTED, readInstants } from '../workflow/listing/run-index.ts'
 import { runsWithMarker } from '../workflow/listing/unindexed.ts'
+import { troublesOfClosures } from '../workflow/reading/hold-ups.ts'
+import { readStepTroubles, type StepTrouble } from '../workflow/reading/step-troubles.ts'
 import type { Records } from '../workflow/records.ts'
 import { MAX_CHECK_DELAY_MS } from '../workflow/steps/checks.ts'
 import { INDEXED_MARKER_MS, UNINDEXED_MARKER_MS } from '../workflow/stored/record.ts'
+import { hasEffects } from '../workflow/stored/step.ts'
 import { amount, MINUTE_MS } from './words.ts'
 
 const MAX_SAMPLED_RUNS = 50
+const NEWEST_RUNS = 10
 const MAX_SAMPLED_MESSAGES = 80
+/** How many runs that are due within an hour a diagnosis reads. With more, a workflow has the note `unchecked`. @limit The dashboard */
+const MAX_DUE_RECORDS = 1_000
+const MAX_SAMPLED_BYTES = 4 * 1024 * 1024
 
 export interface RunSample {
   readonly runs: readonly ListedRun[]
@@ -18,7 +28,22 @@ export interface RunSample {
   readonly isWhole: boolean
 }
 
+export type Held = StepTrouble & { readonly run: ListedRun }
+
 type RunCount = Pick<RunSample, 'isWhole'> & { readonly count: number }
+
+function readerOf(records: Records, maxMessages: number): ListReader {
+  const left = { messages: maxMessages, bytes: MAX_SAMPLED_BYTES }
+  return new ListReader(records, {
+    get isSpent(): boolean {
+      return left.messages <= 0 || left.bytes <= 0
+    },
+    spend(messages): void {
+      left.messages -= messages.length
+      for (const { bytes } of messages) left.bytes -= bytes?.byteLength ?? 0
+    },
+  })
+}
 
 /** Reads the first runs of a listing, as long as they are wanted. */
 export async function sampleRuns(
@@ -26,15 +51,7 @@ export async function sampleRuns(
   list: (reader: ListReader) => AsyncIterable<ListedRun>,
   isWanted: (run: ListedRun) => boolean = () => true,
 ): Promise<RunSample> {
-  let left = MAX_SAMPLED_MESSAGES
-  const reader = new ListReader(records, {
-    get isSpent(): boolean {
-      return left <= 0
-    },
-    spend({ length }): void {
-      left -= length
-    },
-  })
+  const reader = readerOf(records, MAX_SAMPLED_MESSAGES)
   const runs: ListedRun[] = []
   for await (const run of list(reader)) {
     if (!isWanted(run)) break
@@ -56,19 +73,36 @@ export async function sampleOpenRuns(records: Records): Promise<RunSample> {
 }
 
 /**
- * Adds the runs that have a step in another queue to a sample of the open runs. Such a run checks its messages from time to time, so its
- * record is due soon. That finds it among any number of runs that sleep or wait for long.
+ * Adds the runs that have a step in another queue, or a closure that waits for its retry, to a sample of the open runs. Such a run checks
+ * its messages from time to time, so its record is due soon. That finds it among any number of runs that sleep or wait for long.
  */
 export async function sampleRunsWithSteps(records: Records, open: RunSample): Promise<RunSample> {
   if (open.isWhole) return open
   const dueBefore = Math.ceil(records.queue.clock.now()) + MAX_CHECK_DELAY_MS + MINUTE_MS
-  const due = await sampleRuns(records, async function* (reader) {
-    for await (const page of reader.pages({ dueFrom: 0, dueBefore })) yield* runsIn(page)
-  })
-  return { runs: distinct([open, due]), isWhole: due.isWhole }
+  const reader = readerOf(records, MAX_DUE_RECORDS)
+  const runs: ListedRun[] = []
+  for await (const page of reader.pages({ dueFrom: 0, dueBefore }))
+    runs.push(...runsIn(page).filter(({ record }) => record.steps.some(hasEffects)))
+  return { runs: distinct([open, { runs }]), isWhole: !reader.isCut }
 }
 
-export function distinct(samples: readonly RunSample[]): ListedRun[] {
+/** Each step with messages costs a read. So this keeps only the oldest and the newest runs of each queue. `runs` come oldest first. */
+export function spreadOverQueues(runs: readonly ListedRun[]): RunSample {
+  const byQueues = Map.groupBy(runs, ({ record }) => record.steps.flatMap(({ queue }) => queue || []).join())
+  byQueues.delete('')
+  const skipped = new Set(byQueues.values().flatMap((alike) => alike.slice(MAX_SAMPLED_RUNS, -NEWEST_RUNS)))
+  return { runs: runs.filter((run) => !skipped.has(run)), isWhole: skipped.size === 0 }
+}
+
+/** Reads the troubles of all open steps, in the order of their runs. */
+export async function readHeld(records: Records, runs: readonly ListedRun[]): Promise<Held[]> {
+  const troubles = await readStepTroubles(records, runs)
+  return runs.flatMap((run, at) =>
+    [...troublesOfClosures(records, run), ...(troubles[at] ?? [])].map((trouble) => ({ ...trouble, run })),
+  )
+}
+
+export function distinct(samples: readonly Pick<RunSample, 'runs'>[]): ListedRun[] {
   return [...new Map(samples.flatMap(({ runs }) => runs).map((run) => [run.id, run])).values()]
 }
 
@@ -87,7 +121,13 @@ export function byStart(a: ListedRun, b: ListedRun): number {
   return (a.record.startedAt ?? 0) - (b.record.startedAt ?? 0)
 }
 
-/** The sentence before the one that names a run. Empty if that run is the only one. */
-export function othersOf({ count, isWhole }: RunCount, predicate: string): string {
-  return count === 1 ? '' : `${isWhole ? '' : 'At least '}${amount(count)} runs ${predicate}. `
+/** Puts the number of runs before the sentence that names one, together with the filter that lists them. One run needs neither. */
+export function counting(
+  { count, isWhole }: RunCount,
+  predicate: string,
+  sentence: string,
+  runs: RunChoice,
+): Pick<WorkflowFinding, 'sentence' | 'runs'> {
+  if (count === 1) return isWhole ? { sentence } : { sentence, runs }
+  return { sentence: `${isWhole ? '' : 'At least '}${amount(count)} runs ${predicate}. ${sentence}`, runs }
 }

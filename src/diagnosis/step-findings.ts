@@ -1,105 +1,111 @@
 /**
- * Words what holds up the open steps of a workflow's runs: in the queues of their messages, or in their child runs.
+ * Words what holds up the open steps of a workflow's runs: their closures, the queues of their messages, or their child runs.
  */
 
-import type { Backend, QueueStats } from '../contract/driver/driver.ts'
 import { FIX_THE_BUG } from '../contract/errors/bugs.ts'
 import type { WorkflowFinding } from '../contract/monitoring/finding.ts'
 import { WORKFLOW } from '../contract/reserved/names.ts'
 import { describeName } from '../contract/text/safe-text.ts'
 import { looksLikeBug } from '../engine/recovery/symptoms/stored-errors.ts'
-import { readStepTroubles, type StepTrouble } from '../workflow/reading/step-troubles.ts'
+import { heldByOf } from '../workflow/reading/hold-ups.ts'
 import type { Records } from '../workflow/records.ts'
-import { unlessForbidden } from './dead/routed.ts'
+import { readLastError } from './closure-findings.ts'
 import { headlineOf } from './errors.ts'
-import { onDriver } from './open.ts'
-import { readPipelines } from './pipelines.ts'
-import { FEW } from './rules/facts.ts'
-import { byStart, othersOf, type RunSample } from './run-samples.ts'
-import { trafficBetween } from './trend.ts'
+import { measureRetries, type Retry } from './failing-steps.ts'
+import { severityOf } from './failing-work.ts'
+import { byStart, counting, type Held, type RunSample, readHeld, spreadOverQueues } from './run-samples.ts'
 import { partlyRead, unreadable } from './unchecked.ts'
 import { age, count, duration, MINUTE_MS } from './words.ts'
 
 const OUTAGE = { predicate: 'wait out an outage', wait: 'has been in an outage', cure: 'Bring the service back.' }
 const BUG = { predicate: 'wait for a fix', wait: 'has had a bug', cure: FIX_THE_BUG }
 
-type Held = StepTrouble & { readonly id: string }
+/** `rest` follows the name of the step, and `predicate` the number of runs. */
+type Words = Pick<WorkflowFinding, 'code' | 'severity'> & Record<'predicate' | 'rest' | 'cure', string>
 
 /** A bug and an outage have different cures. */
 export function wordsOfOutage(isBug: boolean | undefined): typeof OUTAGE {
   return isBug ? BUG : OUTAGE
 }
 
-/** Gives one finding for each kind of trouble in each queue, and names the oldest run that has it. */
+/** Gives one finding for each kind of trouble in each queue. The index has the outages of closures, so those are left out. */
 export async function findStepTroubles(records: Records, sample: RunSample): Promise<WorkflowFinding[]> {
-  const oldestFirst = sample.runs.toSorted(byStart)
-  const troubles = await readStepTroubles(records, oldestFirst)
-  const held = oldestFirst.flatMap(({ id }, at) => troubles[at]?.map((each) => ({ ...each, id })) ?? [])
-  const groups = Map.groupBy(held, (each) =>
-    JSON.stringify([each.kind, each.queue, each.kind === 'outage' && looksLikeBug(each.error)]),
+  const workflow = records.name.slice(WORKFLOW.length)
+  const spread = spreadOverQueues(sample.runs.toSorted(byStart))
+  const all = await readHeld(records, spread.runs)
+  const groups = Map.groupBy(
+    all.filter(({ kind, queue }) => kind !== 'outage' || queue !== records.name),
+    (each) => JSON.stringify([heldByOf(each), each.queue]),
   )
-  const findings = groups.values().map(async (group) => {
+  const findings = groups.values().map(async (group): Promise<WorkflowFinding | undefined> => {
     const [first] = group as [Held]
-    const runs = { count: new Set(group.map(({ id }) => id)).size, isWhole: sample.isWhole }
-    if (first.kind === 'retry' && Math.max(runs.count, first.failures) < FEW) return []
-    if (first.kind === 'untaken' && (await hasWorker(records.queue.backend, first.queue, first.stats))) return []
-    return [describe(records.name.slice(WORKFLOW.length), first, (predicate) => othersOf(runs, predicate))]
+    if (first.kind === 'unreadable') return unreadable(`The steps in ${placeOf(first)}`, first.cause)
+    const [named, words] =
+      first.kind === 'retry' ? await judge(records, group as Retry[], sample) : [first, wordsOf(first)]
+    if (!words) return undefined
+    const { code, severity, predicate, rest, cure } = words
+    const { id } = named.run
+    const runs = { count: new Set(group.map(({ run }) => run.id)).size, isWhole: sample.isWhole && spread.isWhole }
+    const sentence = `Step ${describeName(named.step)} of run ${describeName(id)} ${rest}`
+    return {
+      code,
+      severity,
+      ...counting(runs, predicate, sentence, { heldBy: heldByOf(first) ?? 'any', heldIn: first.queue }),
+      remedy: { text: cure, action: { verb: 'why-run', workflow, id } },
+    }
   })
-  const gap = sample.isWhole ? [] : [partlyRead('The runs with open steps', 'Look at the queues of their steps too.')]
-  return [...(await Promise.all(findings)).flat(), ...gap]
+  const gap: WorkflowFinding = {
+    ...partlyRead('The runs that are due within an hour', 'List the runs that are held up.'),
+    runs: { heldBy: 'any' },
+  }
+  return [...(await Promise.all(findings)).filter((each) => each !== undefined), ...(sample.isWhole ? [] : [gap])]
 }
 
-function describe(workflow: string, held: Held, others: (predicate: string) => string): WorkflowFinding {
-  const { id, queue } = held
-  const step = `Step ${describeName(held.step)} of run ${describeName(id)}`
-  const place = queue.startsWith(WORKFLOW)
+/** Names the step that has failed most often. */
+async function judge(records: Records, retries: readonly Retry[], sample: RunSample): Promise<[Held, Words?]> {
+  const worst = retries.reduce((one, other) => (other.failures > one.failures ? other : one))
+  const isClosure = worst.queue === records.name
+  const error = isClosure ? await readLastError(records, worst.run, worst.step) : worst.error
+  const severity = severityOf(await measureRetries(records, retries, sample.runs, error))
+  if (!severity) return [worst]
+  const place = isClosure ? '' : ` in ${placeOf(worst)}`
+  const rest = `has failed ${count(worst.failures, 'time')}${place}${error ? `: ${headlineOf(error)}` : '.'}`
+  const cure = 'Fix the cause before the attempts run out.'
+  return [worst, { code: 'failing', severity, predicate: 'wait for a retry', rest, cure }]
+}
+
+function placeOf({ queue }: Held): string {
+  return queue.startsWith(WORKFLOW)
     ? `workflow ${describeName(queue.slice(WORKFLOW.length))}`
     : `queue ${describeName(queue)}`
-  const warning = (code: WorkflowFinding['code'], predicate: string, rest: string, text: string): WorkflowFinding => ({
-    code,
-    severity: 'warning',
-    sentence: `${others(predicate)}${step} ${rest}`,
-    remedy: { text, action: { verb: 'why-run', workflow, id } },
-  })
-  const waitsFor = `wait for ${place}`
+}
+
+function wordsOf(held: Exclude<Held, { readonly kind: 'retry' | 'unreadable' }>): Words {
+  const place = placeOf(held)
+  const stuck = { code: 'stuck', severity: 'warning', predicate: `wait for ${place}` } as const
   switch (held.kind) {
     case 'outage': {
       const { predicate, wait, cure } = wordsOfOutage(looksLikeBug(held.error))
       const rest = `${wait} for ${age(held.since)}, in ${place}: ${headlineOf(held.error)}`
-      return warning('failing', predicate, rest, `${cure} The runs then go on by themselves.`)
-    }
-    case 'retry': {
-      const rest = `has failed ${count(held.failures, 'time')} in ${place}: ${headlineOf(held.error)}`
-      return warning('failing', 'wait for a retry', rest, 'Fix the cause before the attempts run out.')
+      return { ...stuck, code: 'failing', predicate, rest, cure: `${cure} The runs then go on by themselves.` }
     }
     case 'blocked':
-      return warning(
-        'stuck',
-        waitsFor,
-        `waits for a blocked run of ${place}: ${headlineOf(held.error)}`,
-        'Repair the cause.',
-      )
+      return {
+        ...stuck,
+        rest: `waits for a blocked run of ${place}: ${headlineOf(held.error)}`,
+        cure: 'Repair the cause.',
+      }
     case 'paused':
-      return warning('stuck', waitsFor, `waits, because ${place} is paused.`, `Resume ${place}.`)
+      return { ...stuck, rest: `waits, because ${place} is paused.`, cure: `Resume ${place}.` }
     case 'quiet': {
       const rest = `has been at work in ${place} for ${age(held.since)}, without progress.`
-      const text = 'If its handler hangs, set a timeoutMs. If the work is just slow, report its progress.'
-      return { ...warning('stuck', 'wait for a long call', rest, text), severity: 'note' }
+      const cure = 'If its handler hangs, set a timeoutMs. If the work is just slow, report its progress.'
+      return { ...stuck, severity: 'note', predicate: 'wait for a long call', rest, cure }
     }
     case 'untaken': {
-      const ms = held.stats.oldestReadyAgeMs
-      const rest = `waits, because no worker has taken the work of ${place} for ${duration(ms)}.`
-      const finding = warning('no-consumer', waitsFor, rest, `Start a worker for ${place}.`)
-      return ms < MINUTE_MS ? finding : { ...finding, severity: 'alarm' }
+      const rest = `waits, because no worker has taken the work of ${place} for ${duration(held.waitedMs)}.`
+      const severity = held.waitedMs < MINUTE_MS ? 'warning' : 'alarm'
+      return { ...stuck, code: 'no-consumer', severity, rest, cure: `Start a worker for ${place}.` }
     }
-    case 'unreadable':
-      return unreadable(`The steps in ${place}`, held.cause)
   }
-}
-
-/** A busy worker may have been between two claims, and one that reports may claim nothing on purpose. */
-async function hasWorker(backend: Backend, queue: string, before: QueueStats): Promise<boolean> {
-  if ((await unlessForbidden(readPipelines(backend, queue)))?.length) return true
-  const after = await onDriver(backend, queue, (driver) => driver.stats())
-  return after.claimed > 0 || trafficBetween(before, after).finished > 0
 }

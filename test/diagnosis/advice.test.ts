@@ -1,4 +1,4 @@
-import { bytes, Queue } from 'millrace'
+import { bytes, Queue, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { adviseOnMessage } from '../../src/diagnosis/advice.ts'
@@ -108,3 +108,39 @@ it('advises to start a worker if no message is claimed, although one has waited'
     await queue.receive()
     expect((await adviceOn('third')).remedy.text).toBe('Wait, or let more consumers work.')
   }))
+
+it.each([
+  ['ttlMs', { ttlMs: 600_000 }, {}],
+  ['forMs', {}, { retry: { forMs: 600_000 } }],
+])('says that a message will not outlast the wait of a RetryAfter, because of its %s', (limit, ofMessage, ofWorker) =>
+  onFakeClock(async () => {
+    const backend = memoryBackend()
+    await using queue = new Queue('codes', { backend, onWarning() {} })
+    const waits = [1_000, 3_600_000]
+    const refuse = () => waits.length === 0 || Promise.reject(new RetryAfter(waits.shift()))
+    const stop = new AbortController()
+    await queue.enqueueAll(['a', 'b'].map((id) => ({ id, payload: id, ...ofMessage })))
+    void queue.runWorker(refuse, { ...ofWorker, concurrency: 2, signal: stop.signal, handleSignals: false })
+    await pass(5_000)
+    const { advice } = await adviseOnMessage(backend, 'codes', 'a')
+    expect(advice.notes).toContainEqual(expect.stringMatching(`^Its ${limit} ends in 10 min, before this wait does`))
+    await pass(3_700_000)
+    expect(await queue.get('a')).toMatchObject({ state: 'dead' })
+    stop.abort()
+  }),
+)
+
+it.each([
+  ['a delay that is longer than its ttlMs', (queue) => queue.enqueue(1, { id: 'a', ttlMs: 1_000, delayMs: 60_000 })],
+  [
+    'a first retry behind its ttlMs',
+    async (queue) => {
+      await queue.enqueue(1, { id: 'a', ttlMs: 1_000 })
+      await (await queue.receive()).requeue({ delayMs: 60_000 })
+    },
+  ],
+])('foretells no end for %s', async (_, prepare) => {
+  const { queue, adviceOn } = open()
+  await prepare(queue)
+  expect((await adviceOn('a')).notes.join()).not.toContain('no further call')
+})

@@ -13,10 +13,18 @@ describe('failing', () => {
       work(1, fail)
       await frames(3 * MINUTE)
       const sentence = '4 messages died in the last hour, the latest 3 min ago. Most often: Error: no address for job-#'
-      const remedy = { action: { verb: 'dead', queue: 'jobs', error: 'Error: no address for job-#' } }
-      expect(await queue.diagnose()).toMatchObject([{ code: 'failing', severity: 'warning', sentence, remedy }])
+      const [finding] = await queue.diagnose()
+      expect(finding).toMatchObject({ code: 'failing', severity: 'warning', sentence })
+      // The group of that error has only three of the four.
+      expect(finding.remedy.action).toEqual({ verb: 'dead', queue: 'jobs' })
       await frames(60 * MINUTE)
       expect(await codes()).toEqual([])
+      await send(1).then(() => frames(MINUTE))
+      const action = { verb: 'dead', error: 'Error: no address for job-#' }
+      const text = expect.stringContaining(
+        'The queue also keeps 4 older dead letters, which its lists do not leave out.',
+      )
+      expect(await queue.diagnose()).toMatchObject([{ remedy: { action, text } }])
     }))
 
   it('says that it has read only the latest dead letters, and leads to all of them', () =>
@@ -94,7 +102,6 @@ describe('failing', () => {
   it.each([
     ['note', 9, 0],
     ['warning', 10, 0],
-    ['note', 50, 1],
     ['warning', 96, 1],
   ])('is a %s for %i old retries beside %i successes a second', (severity, poison, perSecond) =>
     scene({}, async ({ queue, send, work, sendEvery }) => {
@@ -107,6 +114,29 @@ describe('failing', () => {
       expect(await queue.diagnose()).toMatchObject([{ severity, sentence }])
     }),
   )
+
+  it('is none for retries after a first failure, beside more successes', () =>
+    scene({}, async ({ send, work, sendEvery, codes }) => {
+      await send(50, { headers: { poison: 'yes' } })
+      work(1, (job) => job.headers.poison && fail(job), { retry: { baseMs: 60 * MINUTE } })
+      void sendEvery(SECOND)
+      await frames(MINUTE + 1)
+      expect(await codes()).toEqual([])
+    }))
+
+  it('offers a pause only while messages wait or arrive', () =>
+    scene({ maxDeliveries: 1 }, async ({ queue, send, sendEvery }) => {
+      const stop = new AbortController()
+      void queue.runWorker(fail, { handleSignals: false, onFailure() {}, signal: stop.signal })
+      await send(40)
+      await frames(10 * SECOND)
+      const [{ severity, remedy }] = await queue.diagnose()
+      expect([severity, remedy.pauseFirst]).toEqual(['alarm', undefined])
+      void sendEvery(100)
+      await frames(SECOND)
+      expect(await queue.diagnose()).toMatchObject([{ severity: 'alarm', remedy: { pauseFirst: true } }])
+      stop.abort()
+    }))
 
   it.each([
     ['of an ordered queue', 1],

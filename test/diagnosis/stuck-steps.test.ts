@@ -117,14 +117,12 @@ describe('closures', () => {
     return () => diagnoseWorkflow(world.backend, flow.name)
   }
 
-  it('that keep failing are a note at first, and then a warning for as long as they fail', () =>
+  it('that all fail are a warning for as long as they fail', () =>
     on(memoryBackend(), async (world) => {
       const fail = () => wait(3_000).then(() => Promise.reject(new Error('wrong password')))
       const findings = await running(world, (run) => run.do('mail', fail, { maxDeliveries: 100, retry: () => 2_000 }))
       const sentence = expect.stringMatching(/^5 runs wait for a retry\. Step "mail" .*wrong password/)
       await pass(4_000)
-      expect(await findings()).toMatchObject([{ code: 'failing', severity: 'note', sentence }])
-      await pass(15_000)
       for (const _ of range(12)) {
         await pass(1_300)
         expect(await findings()).toMatchObject([{ code: 'failing', severity: 'warning', sentence }])
@@ -167,13 +165,6 @@ it('finds a stuck step between many runs that sleep', () =>
   }))
 
 describe('a diagnosis says what it has not read:', () => {
-  it('a part of many busy runs', () =>
-    on(memoryBackend(), async (world) => {
-      const { findings } = await stuck(world, () => wait(DAY), { runs: 150 })
-      await pass(1_000)
-      expect(await findings()).toMatchObject([{ code: 'unchecked', severity: 'note' }])
-    }))
-
   it('the queue of a step that its user may not read, which fails no status', () =>
     on(memoryBackend(), async (world) => {
       const { flow, task } = await stuck(world, down)

@@ -25,6 +25,7 @@ it('counts the runs that wait for their turn, and names the key with the most', 
       code: 'limited',
       severity: 'note',
       sentence: 'Queued runs: 3, the oldest for 10 s. Runs with a place: 1. Key "acme" has the most: 2.',
+      runs: { heldBy: 'turn' },
       remedy: { text: 'Wait, or raise the limits of the workflow.' },
     },
   ])
@@ -159,5 +160,5 @@ it('names a failed undo, however many runs have ended since', async () => {
   for (let at = 0; at < 60; at += 1) await cancel(`plain-${at}`, false)
   expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ remedy: { action: { id: 'unrefunded' } } }])
   await cancel('second', true)
-  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ remedy: { action: { verb: 'failed-undos' } } }])
+  expect(await diagnoseWorkflow(backend, 'order')).toMatchObject([{ runs: { undoFailed: true } }])
 })

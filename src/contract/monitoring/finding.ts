@@ -1,5 +1,6 @@
 /** The findings of a diagnosis. The API, the CLI, the dashboard and the alert rules share these codes. */
 import type { ExpectedState } from '../driver/changes.ts'
+import type { RunChoice } from './run-choice.ts'
 
 export type FindingCode =
   /**
@@ -20,10 +21,12 @@ export type FindingCode =
    */
   | 'stuck'
   /**
-   * A message has become a dead letter in the last hour. Or three messages wait for a retry, or one waits after three failures. Severity:
-   * warning while the failures are recent, or alarm if at least half of the messages that finish become dead letters, or if nearly all
-   * calls fail. Retries are only a note, unless they are at least ten, and more than the successes of a minute. Three are enough if
-   * three new messages fail in a row.
+   * A message has become a dead letter in the last hour. Severity: warning while that is recent, or alarm if at least half of the messages
+   * that finish become dead letters.
+   *
+   * Or messages wait for retries. Severity: warning if most of the latest 32 messages have failed, or three in a row. Warning too if
+   * at least ten have failed three times, and they are more than the successes of a minute. Note if fewer have, or if the latest message has
+   * met a bug. Alarm if nearly all calls fail. A first or second failure beside successes is no finding.
    *
    * Or `outlastOutages` lets messages wait, and no call succeeds. Severity: warning, or alarm when the outage has stalled the queue for 5
    * min. The backlog, the cooldown and the old claims that the outage causes get no findings of their own.
@@ -118,8 +121,6 @@ export type RemedyAction =
   | { readonly verb: 'why-run'; readonly workflow: string; readonly id: string }
   /** Pass `instance` in the `expect` of `workflow.cancel`. */
   | { readonly verb: 'cancel-run'; readonly workflow: string; readonly id: string; readonly instance: string }
-  /** Lists the runs that have a failed undo. */
-  | { readonly verb: 'failed-undos'; readonly workflow: string }
   | ValueAction
   /** Takes the routed dead letter `id` of `queue` back from the queue `from`. */
   | { readonly verb: 'send-back'; readonly queue: string; readonly id: string; readonly from: string }
@@ -156,6 +157,8 @@ export interface Advice {
 
 /** One problem of a workflow. */
 export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'holdsLetters' | 'partOf'> {
+  /** Lists the runs that `sentence` counts. Absent if it is about one run, or about none. */
+  readonly runs?: RunChoice
   readonly code: /**
    * No worker serves the workflow. Severity: alarm. Or none serves the queue or the child workflow of a step. Severity: warning, or alarm
    * after a wait of 1 min.
@@ -167,8 +170,8 @@ export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'h
      */
     | 'stuck'
     /**
-     * A run has failed in the last 15 min, or steps wait for a service or a fix, or keep failing. Severity: warning, but note until a
-     * `run.do` has failed three times. Or an undo has failed. Severity: warning, and note after 15 min.
+     * A run has failed in the last 15 min, or steps wait for a service or a fix. Severity: warning. Or steps wait for retries, which
+     * count as those of a queue do. Or an undo has failed. Severity: warning, and note after 15 min.
      */
     | 'failing'
     /** The workflow is paused. Severity: warning if runs wait for the pause to end, otherwise note. */
@@ -178,7 +181,7 @@ export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'h
     /** Runs wait for their turn. Severity: note. */
     | 'limited'
     /**
-     * The workflow has more busy runs than a diagnosis reads. Severity: note. Or the queue of a step cannot be read. Severity: warning. Or the
+     * The workflow has more than 1,000 runs that are busy, or that sleep for less than an hour. Severity: note. Or the queue of a step cannot be read. Severity: warning. Or the
      * dashboard cannot read the runs. Severity: alarm.
      */
     | 'unchecked'

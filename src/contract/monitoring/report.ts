@@ -85,6 +85,8 @@ export interface StepDetails extends StepCounts {
   readonly failedInARow: number
   /** How many messages have failed their first delivery since its last success, and since an outage has last delayed one. */
   readonly newFailures: number
+  /** Absent until a message has ended its first delivery in this step. */
+  readonly latest?: LatestWork
   /** While `succeeded` is 0: when the last report with a success began, in milliseconds since the epoch. */
   readonly succeededAt?: number
   /** The error of the last failure, in at most 200 characters. */
@@ -202,4 +204,10 @@ export interface Change {
     | 'more-processes'
   /** The indexes of the steps to change. */
   readonly steps: readonly number[]
+}
+
+/** How the latest 32 messages have fared in their first delivery, from the oldest failure among them on. Both are 0 if none has failed. */
+export interface LatestWork {
+  readonly failed: number
+  readonly succeeded: number
 }

@@ -72,6 +72,11 @@ export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
   return parts ? ` It has ${parts}.` : ''
 }
 
+/** A sentence to append to a remedy, if no listing can choose the messages that the finding counts. */
+export function listedAmong(state: 'ready' | 'claimed'): string {
+  return ` No list has only these messages: they stand among the ${state} ones.`
+}
+
 /** `configure` is both the method and the subcommand. */
 export function raise(limit: 'maxClaimed' | 'maxLength' | 'maxBytes'): string {
   return `raise limits.${limit} with configure`

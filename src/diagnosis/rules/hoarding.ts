@@ -4,7 +4,7 @@
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import { largestHoard, MIN_HOARD } from '../../engine/observe/hoard.ts'
 import { amount } from '../words.ts'
-import type { Facts } from './facts.ts'
+import { type Facts, listedAmong } from './facts.ts'
 
 /** A worker hoards if it holds this many times its even share of the claims. */
 const UNEVEN = 1.5
@@ -20,6 +20,6 @@ export function hoarding({ pipelines, stats }: Facts): Finding | undefined {
     code: 'limited',
     severity: 'note',
     sentence: `One of ${workers} workers holds ${amount(count)} messages that wait for ${hoard.waitsFor}, so the other workers cannot take them.`,
-    remedy: { text: hoard.remedy },
+    remedy: { text: hoard.remedy + listedAmong('claimed') },
   }
 }

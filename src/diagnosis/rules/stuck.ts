@@ -5,7 +5,7 @@ import type { Finding } from '../../contract/monitoring/finding.ts'
 import { describeName } from '../../contract/text/safe-text.ts'
 import { age, countIs, MINUTE_MS } from '../words.ts'
 import { holdsUpBacklog, isolationAdvice } from './blocker.ts'
-import { type Facts, isInUse, partsOf } from './facts.ts'
+import { type Facts, isInUse, listedAmong, partsOf } from './facts.ts'
 import { hungClaims } from './outage.ts'
 import { limitByOthers } from './quiet-claims.ts'
 
@@ -26,7 +26,7 @@ export function stuck(facts: Facts): Finding | undefined {
     severity: stats.oldestReadyAgeMs >= 15 * MINUTE_MS ? 'alarm' : isSure || stats.ready > 0 ? 'warning' : 'note',
     sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest, facts)}${more}`,
     remedy: {
-      text: `If its handler hangs, ${ifHung}.${forBacklog} To abort this one call, retry the message, which counts no attempt.`,
+      text: `If its handler hangs, ${ifHung}.${forBacklog} To abort this one call, retry the message, which counts no attempt.${more && listedAmong('claimed')}`,
       action: { verb: 'retry', queue, id, expect: { state: 'claimed', at: claimedAt } },
     },
   }

@@ -2,12 +2,14 @@
  * Counts how the calls of one step end, and remembers how long they take.
  */
 import type { Claim } from '../../contract/driver/driver.ts'
-import type { CallTimes, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.ts'
+import type { CallTimes, LatestWork, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.ts'
 import { printable, shortened } from '../../contract/text/safe-text.ts'
 import { describeReason } from './causes/describe.ts'
 
 /** The quickest of this many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16
+/** So many of the latest messages or runs show whether most work fails. A number has a bit for each. */
+export const LATEST = 32
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200
 /** Masking a whole page of HTML takes milliseconds. Each half of this length still holds the longest URL that gets a mask. */
@@ -20,7 +22,15 @@ export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedO
 type OutcomeDetails = StepCounts &
   Pick<
     StepDetails,
-    'batchSize' | 'failedInARow' | 'newFailures' | 'lastError' | 'isCoolingDown' | 'callMs' | 'outage' | 'succeededAt'
+    | 'batchSize'
+    | 'latest'
+    | 'failedInARow'
+    | 'newFailures'
+    | 'lastError'
+    | 'isCoolingDown'
+    | 'callMs'
+    | 'outage'
+    | 'succeededAt'
   >
 
 export class Outcomes {
@@ -29,6 +39,8 @@ export class Outcomes {
   newFailures = 0
   readonly #failedClaims = new WeakSet<Claim>()
   #otherFailures = 0
+  /** A bit for each of the latest first deliveries, set if it has failed. The lowest is the newest. */
+  #latest: number | undefined
   #counts = { ...NO_COUNTS }
   #members = 0
   #failedInARow = 0
@@ -49,7 +61,9 @@ export class Outcomes {
     this.#members += members
   }
 
-  onSucceeded(count: number): void {
+  /** `firsts` of them were in their first delivery. */
+  onSucceeded(count: number, firsts = 0): void {
+    if (firsts > 0) this.#latest = firsts < LATEST ? (this.#latest ?? 0) << firsts : 0
     this.#counts.succeeded += count
     if (count > 0) this.#failedInARow = this.newFailures = 0
   }
@@ -62,6 +76,7 @@ export class Outcomes {
     if (claim?.deliveryCount === 1 && !claim.keyOutage && !this.#failedClaims.has(claim)) {
       this.#failedClaims.add(claim)
       this.newFailures += 1
+      this.#latest = ((this.#latest ?? 0) << 1) | 1
     }
     this.#otherFailures += count
     this.#counts.failed += count
@@ -78,6 +93,7 @@ export class Outcomes {
   /** A failed call was part of an outage. Where most calls fail for another cause, the count of those stays high. */
   onFailedInOutage(): void {
     this.#otherFailures = Math.floor(this.#otherFailures / 2)
+    this.#latest &&= 0
   }
 
   onOutage(service: object, outage: OutageReport, until: number): void {
@@ -119,6 +135,7 @@ export class Outcomes {
       batchSize,
       failedInARow: this.#failedInARow,
       newFailures: Math.min(this.newFailures, this.#otherFailures),
+      ...(this.#latest !== undefined && { latest: latestIn(this.#latest) }),
       isCoolingDown: counts.refused > 0 || this.#coolsUntil > since,
       ...(this.#lastError !== undefined && { lastError: this.#lastError }),
       ...this.#longestOutage(since),
@@ -149,6 +166,11 @@ export class Outcomes {
       ...(Number.isFinite(timeoutMs) && { timeout: Number(timeoutMs) }),
     }
   }
+}
+
+function latestIn(bits: number): LatestWork {
+  const failed = (bits >>> 0).toString(2).replaceAll('0', '').length
+  return { failed, succeeded: LATEST - Math.clz32(bits) - failed }
 }
 
 /** Keys that have been down for hours must not hide a new outage of all keys. */

@@ -34,7 +34,13 @@ export function countCall(
       if (cooldownMsOf(error) === undefined)
         outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined, claim: members[0]?.held.claim })
     const count = members.length > 0 ? succeeded.length : Number(as === 'succeeded')
-    outcomes.onSucceeded(count)
+    outcomes.onSucceeded(count, countFirsts(succeeded))
     if (count > 0) outcomes.onTimed(count, timer.callMs)
   }
+}
+
+function countFirsts(members: Deliveries): number {
+  let firsts = 0
+  for (const { held } of members) if (held.claim.deliveryCount === 1) firsts += 1
+  return firsts
 }

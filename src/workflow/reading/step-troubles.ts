@@ -5,13 +5,15 @@
 import { json } from '../../contract/codecs/codec.ts'
 import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
 import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
+import type { LatestWork } from '../../contract/monitoring/report.ts'
+import { REPORTS } from '../../contract/reserved/names.ts'
 import { OpenQueue } from '../../engine/store/open-queue.ts'
 import { outageOf } from '../../engine/store/stored-wait.ts'
 import type { ListedRun } from '../listing/list-reader.ts'
-import type { Records } from '../records.ts'
-import { oldestOpen } from '../steps/checks.ts'
+import { BATCH_SIZE, type Records } from '../records.ts'
+import { oldestOpen, type Unreported, unreported } from '../steps/checks.ts'
 import { Ids, type Read, type RunRecord } from '../stored/record.ts'
-import { hasMessages, outageOfClosures, type Step } from '../stored/step.ts'
+import { hasMessages, oldestRange, outageOfClosures, type Step } from '../stored/step.ts'
 
 /** A live worker takes a message much sooner. */
 export const UNTAKEN_MS = 5_000
@@ -22,19 +24,21 @@ const BLOCKING_MS = 60_000
 const HEAD = 25
 /** The most steps and child runs that are read for one run, at all depths together. */
 const MAX_STEPS = 10
+/** How many open inputs of a map show whether most of them fail. */
+const MAP_SAMPLE = 12
 
 /** `queue` is the name in the store of the queue or the child workflow that has the trouble. */
 export type StepTrouble = { readonly step: string; readonly queue: string } & Cause
 
 type Cause =
   | { readonly kind: 'outage'; readonly error: string; readonly since: number }
-  | { readonly kind: 'retry'; readonly error: string; readonly failures: number }
+  /** For a map, `inputs` says how its oldest open inputs, and those between them, have fared. */
+  | { readonly kind: 'retry'; readonly error: string; readonly failures: number; readonly inputs?: LatestWork }
   | { readonly kind: 'blocked'; readonly error: string }
   | { readonly kind: 'paused' }
   /** One read cannot tell a handler that hangs from a slow one. */
   | { readonly kind: 'quiet'; readonly since: number }
-  /** No message is claimed. One read cannot tell that from a worker that waits for its `rateLimit`. */
-  | { readonly kind: 'untaken'; readonly stats: QueueStats }
+  | { readonly kind: 'untaken'; readonly waitedMs: number }
   | { readonly kind: 'unreadable'; readonly cause: unknown }
 
 /**
@@ -51,6 +55,7 @@ class StepReader {
   readonly backend: Backend
   readonly #queues = new Map<string, OpenQueue<unknown>>()
   readonly #stats = new Map<string, Promise<QueueStats>>()
+  readonly #workers = new Map<string, Promise<boolean>>()
   readonly #outages = new Map<string, Promise<readonly StoredMessage[]>>()
 
   constructor(backend: Backend) {
@@ -77,13 +82,31 @@ class StepReader {
     const id =
       sent === 1 ? `${ids.messagePrefix(step)}0` : await oldestOpen({ ids, read: this.#readOf(ids.queue) }, step)
     if (id === undefined) return []
-    if (kind === 'queue') return this.#ofMessage(queue, id)
+    if (kind === 'queue') {
+      const withInputs = async (cause: Cause): Promise<Cause> =>
+        cause.kind === 'retry' && sent > 1 ? { ...cause, inputs: await this.#ofInputs(ids, step) } : cause
+      return Promise.all((await this.#ofMessage(queue, id)).map(withInputs))
+    }
     const [record] = await this.#readOf(queue)<RunRecord>([id])
     if (!record || record.end) return []
     if (record.error !== undefined) return [{ kind: 'blocked', error: record.error }]
     const outage = outageOfClosures(record)
     if (outage) return [{ ...outage, kind: 'outage' }]
     return [...(await this.#ofLine(queue)), ...(await this.of(queue, { id, record }, budget))]
+  }
+
+  async #ofInputs(ids: Ids, step: Step): Promise<LatestWork> {
+    const range = oldestRange(step, BATCH_SIZE)
+    const open = (await unreported({ ids, read: this.#readOf(ids.queue) }, step, ...range)).slice(0, MAP_SAMPLE)
+    const inspect = ({ id }: Unreported) =>
+      this.#request(step.queue, (driver) => driver.inspect(id, { isBrief: true, withoutPayload: true }))
+    const found = await Promise.all(open.map(inspect))
+    const failed = open.filter((_, at) => found[at] && found[at].state !== 'dead' && found[at].attempt > 1)
+    const span = failed.length === 0 ? 0 : Number(failed.at(-1)?.index) - Number(failed[0]?.index) + 1
+    // Bad inputs may stand side by side, so those that have ended behind them count too. A full sample gets only its share.
+    const share = failed.length < MAP_SAMPLE ? 1 : MAP_SAMPLE / (step.sent - step.ended)
+    const behind = share * (step.ended - (open[0]?.index ?? 0))
+    return { failed: failed.length, succeeded: Math.max(span - failed.length, behind) }
   }
 
   async #ofMessage(queue: string, id: string): Promise<Cause[]> {
@@ -115,7 +138,18 @@ class StepReader {
     const stats = await this.#statsOf(queue)
     const { paused, claimed, ready, limited, oldestReadyAgeMs } = stats
     if (paused) return [{ kind: 'paused' }]
-    return claimed === 0 && limited < ready && oldestReadyAgeMs >= UNTAKEN_MS ? [{ kind: 'untaken', stats }] : []
+    if (claimed > 0 || limited >= ready || oldestReadyAgeMs < UNTAKEN_MS) return []
+    const hasWorker = await this.#workers.getOrInsertComputed(queue, () => this.#hasWorker(queue, stats))
+    return hasWorker ? [] : [{ kind: 'untaken', waitedMs: oldestReadyAgeMs }]
+  }
+
+  /** A busy worker may have been between two claims, and one that reports may claim nothing on purpose. */
+  async #hasWorker(queue: string, before: QueueStats): Promise<boolean> {
+    // A user may lack the right to read the reports.
+    if ((await this.#statsOf(REPORTS + queue).catch(() => undefined))?.delayed) return true
+    const after = await this.#request(queue, (driver) => driver.stats())
+    const endsOf = ({ ackedTotal, forwardedTotal, dead }: QueueStats): number => ackedTotal + forwardedTotal + dead
+    return after.claimed > 0 || endsOf(after) > endsOf(before)
   }
 
   /** In an outage a worker claims only a few probes, so most messages have never been tried. */

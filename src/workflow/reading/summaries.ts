@@ -3,51 +3,73 @@
  */
 import type { Codec } from '../../contract/codecs/codec.ts'
 import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '../listing/list-reader.ts'
-import { listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.ts'
+import { fits, listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.ts'
+import { fitsHoldUp, heldByOf, troublesOfClosures, waitingForValue } from './hold-ups.ts'
 import { type RunSummary, summaryOf } from './status.ts'
-import { readStepTroubles } from './step-troubles.ts'
+import { readStepTroubles, type StepTrouble } from './step-troubles.ts'
 
 export type ShownRun = ListedRun & { readonly summary: RunSummary }
 
+type Runs = AsyncIterable<ListedRun> | Iterable<ListedRun>
+
 /**
  * Yields the runs that fit, newest first. The index knows only the outages of closures, so the filter `outage` also reads the other open
- * runs. Under a budget those come last, or they could use it up.
+ * runs. Under a budget those come last, or they could use it up. The `likely` runs come first, for the same reason.
  */
 export async function* listSummaries(
   reader: ListReader,
   filter: RunFilter,
   codec?: Codec<unknown>,
+  likely: readonly ListedRun[] = [],
 ): AsyncGenerator<ShownRun, undefined> {
-  const indexed = withSummaries(reader, listRuns(reader, filter), codec)
-  if (!filter.outage) return yield* indexed
-  const others = withSummaries(reader, runsOutOfOutage(reader, filter), codec)
-  let left = filter.limit ?? Number.POSITIVE_INFINITY
-  const sources = [indexed, others]
-  for (const runs of reader.budget ? sources : [mergeSorted(sources, ({ record }) => -instantOf(record))])
+  const summariesOf = (runs: Runs) => withSummaries(reader, runs, filter, codec)
+  if (!filter.outage && !filter.heldBy) return yield* summariesOf(listRuns(reader, filter))
+  const sources = [summariesOf(listRuns(reader, { ...filter, limit: undefined }))]
+  if (filter.outage) sources.push(summariesOf(runsOutOfOutage(reader, filter)))
+  const first = summariesOf(likely.filter((run) => fits(run, filter)))
+  const shown = new Set<string>()
+  for (const runs of reader.budget ? [first, ...sources] : [mergeSorted(sources, ({ record }) => -instantOf(record))])
     for await (const run of runs) {
-      if (!run.summary.outage) continue
+      if (shown.has(run.id)) continue
       yield run
-      if (--left === 0) return
+      if (shown.add(run.id).size === filter.limit) return
     }
 }
 
 async function* withSummaries(
   reader: ListReader,
-  runs: AsyncIterable<ListedRun>,
+  runs: Runs,
+  filter: RunFilter,
   codec?: Codec<unknown>,
 ): AsyncGenerator<ShownRun, undefined> {
   const batch: ListedRun[] = []
   for await (const run of runs)
-    if (batch.push(run) === RECORDS_PER_READ) yield* await summarize(reader, batch.splice(0), codec)
-  yield* await summarize(reader, batch, codec)
+    if (batch.push(run) === RECORDS_PER_READ) yield* await summarize(reader, batch.splice(0), filter, codec)
+  yield* await summarize(reader, batch, filter, codec)
 }
 
-/** Reads the steps of all runs at once. */
+/** Reads the steps of all runs at once, and leaves out the runs whose steps do not fit the filter. */
 export async function summarize(
   { records }: ListReader,
   runs: readonly ListedRun[],
+  filter: RunFilter,
   codec?: Codec<unknown>,
 ): Promise<ShownRun[]> {
-  const troubles = await readStepTroubles(records, runs)
-  return runs.map((run, at) => ({ ...run, summary: summaryOf(run.id, run.record, troubles[at], codec) }))
+  const { heldBy, outage } = filter
+  const chosen = heldBy === 'value' ? await waitingForValue(records, runs) : runs
+  const troubles = await readStepTroubles(records, chosen)
+  const needsTrouble = heldBy !== undefined && heldBy !== 'value' && heldBy !== 'turn'
+  return chosen.flatMap((run, at) => {
+    const summary = summaryOf(run.id, run.record, troubles[at], codec)
+    if ((outage && !summary.outage) || (heldBy === 'turn' && summary.queued?.reason !== 'turn')) return []
+    if (!needsTrouble) return { ...run, summary }
+    const trouble = [...troublesOfClosures(records, run), ...(troubles[at] ?? [])].find((each) =>
+      fitsHoldUp(each, filter),
+    )
+    return trouble ? { ...run, summary: { ...summary, heldUp: shownOf(trouble) } } : []
+  })
+}
+
+function shownOf(trouble: StepTrouble): NonNullable<RunSummary['heldUp']> {
+  return { by: heldByOf(trouble) ?? 'any', step: trouble.step, queue: trouble.queue }
 }

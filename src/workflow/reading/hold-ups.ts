@@ -1,0 +1,66 @@
+/**
+ * Says what holds up each open run. A diagnosis counts runs by these answers, and a listing chooses runs by them, so the two agree.
+ */
+
+import type { HeldBy } from '../../contract/monitoring/run-choice.ts'
+import { looksLikeBug } from '../../engine/recovery/symptoms/stored-errors.ts'
+import type { ListedRun } from '../listing/list-reader.ts'
+import type { RunFilter } from '../listing/run-index.ts'
+import type { Records } from '../records.ts'
+import { cancelIds, GENERATIONS } from '../stored/record.ts'
+import { isOver, outageOfClosures, postponementOf, type Step } from '../stored/step.ts'
+import { withPendingValue } from './pending-values.ts'
+import type { StepTrouble } from './step-troubles.ts'
+
+/** The troubles of a run's closures. Their `queue` is that of the workflow, and only the history has the error of a retry. */
+export function troublesOfClosures({ name: queue }: Records, { record }: ListedRun): StepTrouble[] {
+  if (record.end || record.error !== undefined) return []
+  const outage = outageOfClosures(record)
+  const retries = record.steps.flatMap((step): StepTrouble | [] => {
+    const failures = failuresOf(step)
+    return failures > 0 ? { kind: 'retry', queue, step: step.name, failures, error: '' } : []
+  })
+  return outage ? [{ ...outage, kind: 'outage', queue }, ...retries] : retries
+}
+
+/** A postponed attempt waits for its service, which is no retry. */
+function failuresOf(step: Step): number {
+  if (step.kind !== 'do' || step.end || postponementOf(step)) return 0
+  return (step.attempt ?? 0) - (step.running ? 1 : 0)
+}
+
+const NAMES = {
+  retry: 'retry',
+  blocked: 'blocked-child',
+  paused: 'pause',
+  quiet: 'long-call',
+  untaken: 'no-worker',
+  unreadable: undefined,
+} as const
+
+export function heldByOf(trouble: StepTrouble): HeldBy | undefined {
+  if (trouble.kind !== 'outage') return NAMES[trouble.kind]
+  return looksLikeBug(trouble.error) ? 'bug' : 'outage'
+}
+
+export function fitsHoldUp(trouble: StepTrouble, { heldBy, heldIn = trouble.queue }: RunFilter): boolean {
+  const by = heldByOf(trouble)
+  return by !== undefined && (heldBy === 'any' || heldBy === by) && trouble.queue === heldIn
+}
+
+/** The runs that wait for a `send` or a `post`, each with its step. A run whose value or cancel is stored waits for a worker instead. */
+export async function waitingForValue(
+  records: Records,
+  runs: readonly ListedRun[],
+): Promise<(ListedRun & { readonly step: Step })[]> {
+  const waits = runs.flatMap((run) => {
+    const { end, error, steps } = run.record
+    const step = steps.find((each) => (each.kind === 'wait' || each.kind === 'receive') && !isOver(each))
+    return step && !end && error === undefined ? { ...run, step } : []
+  })
+  const answered = await withPendingValue(records, waits)
+  const ids = waits.map(({ id }) => [...cancelIds(id), GENERATIONS + id])
+  const cancels = await records.read(ids.flat())
+  const isCancelled = ids.map(({ length }) => cancels.splice(0, length).some((cancel) => cancel !== undefined))
+  return waits.filter(({ step }, at) => !answered.has(step) && !isCancelled[at])
+}

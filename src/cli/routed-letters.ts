@@ -95,7 +95,7 @@ function textOf(holder: string, ofHome: LettersOfHome<Sample>, isHomeHere: boole
     ungrouped && `${ungrouped} more have other errors: select them with --contains.`,
     sample?.details,
     !(isHomeHere || areRows || options.purge) &&
-      `${shellWord(home)} is not in this store. Below, replace URL with the URL of its store.`,
+      `${shellWord(home)} is not in this store. Below, replace URL with the URL of its store. If it was removed, add --create.`,
     nextOf(),
   ]
   return parts.filter(Boolean).join('\n\n')

@@ -7,7 +7,7 @@ import type { Choice } from '../diagnosis/matching.ts'
 import { count } from '../diagnosis/words.ts'
 import type { Queue, RequeueReport } from '../index.ts'
 import { chooseLetters } from '../steering/dead-letters.ts'
-import { chooseRouted } from '../steering/routed-letters.ts'
+import { chooseRouted, remakeHome } from '../steering/routed-letters.ts'
 import { WholeScan } from '../steering/scan.ts'
 import { describeLeftOut, flagsOfChoice, IN_TERMINAL } from './choice.ts'
 import { mayGoOn } from './confirm.ts'
@@ -22,9 +22,15 @@ export interface SendBackOptions extends OutputOptions, Omit<Choice, 'id'> {
   readonly yes?: true
 }
 
-/** Runs `work` on the first queue and on the queue with its letters. Both must exist. `work` must follow the signal. */
+/** Runs `work` on the first queue and on the queue with its letters. `work` must follow the signal. */
 export function onBothQueues(
-  { url, name, fromUrl, from }: Readonly<Record<'url' | 'name' | 'fromUrl' | 'from', string>>,
+  {
+    url,
+    name,
+    fromUrl,
+    from,
+    create,
+  }: Readonly<Record<'url' | 'name' | 'fromUrl' | 'from', string> & { create?: true | undefined }>,
   work: (home: OpenedQueue, from: Queue, signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
   return onBackend(
@@ -32,8 +38,14 @@ export function onBothQueues(
     async (backend, signal) => {
       const other = fromUrl === url ? undefined : await backendOf(fromUrl, false, '')
       const hint = other ? '' : '. For a queue in another store, add --from-url'
-      const homeHint = other ? '' : '. If it is in another store, name that store first, and this one as --from-url'
+      const homeHint = other
+        ? ''
+        : '. If it is in another store, name that store first, and this one as --from-url. If it was removed, add --create'
       try {
+        if (create) {
+          const { settings } = await abortable(signal, openExisting(other ?? backend, from, hint))
+          await abortable(signal, remakeHome(backend, name, settings.codec))
+        }
         const home = await abortable(signal, openExisting(backend, name, homeHint))
         await work(home, (await abortable(signal, openExisting(other ?? backend, from, hint))).queue, signal)
       } finally {

@@ -12,6 +12,8 @@ import type { Scan } from './scan.ts'
 
 export type RetryChoice = Omit<Choice, 'id'>
 
+const MAX_CLAIMS_READ = 1_000
+
 interface Reading {
   /** `next` of the step before. */
   readonly after?: string | undefined
@@ -55,6 +57,14 @@ export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Re
   } while (next !== undefined && chosen.size < limit && !scan.isSpent)
   const leftOut = [...others.values()].filter(Boolean).length
   return { retries: [...chosen.values()], groups, others: others.size, leftOut, next }
+}
+
+/** Counts the chosen messages that are in a later attempt now. No listing of retries has them, but each may fail again. */
+export async function countRunning(scan: Scan, choice: RetryChoice): Promise<number> {
+  const { items } = await scan.open.request((driver) =>
+    driver.list('claimed', { limit: MAX_CLAIMS_READ, withoutPayloads: true }),
+  )
+  return items.filter((claim) => claim.attempt > 1 && fitsChoice(failureOf(scan, claim), choice)).length
 }
 
 interface ConfirmedRetries extends Pick<ChosenRetries, 'retries'> {

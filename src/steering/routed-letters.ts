@@ -5,12 +5,14 @@
 
 import type { DeadLetter } from '../contract/api/queue.ts'
 import type { Backend } from '../contract/driver/driver.ts'
+import { isReserved } from '../contract/reserved/names.ts'
 import { withoutQuotes } from '../contract/text/hidden-quotes.ts'
 import { followLetters, type HeldLetter } from '../diagnosis/dead/follow.ts'
 import { RoutedGroups } from '../diagnosis/dead/groups.ts'
 import { beginsWithLetter, LETTER_STATES, originIn } from '../diagnosis/dead/routed.ts'
 import type { Grouping } from '../diagnosis/error-groups.ts'
 import { type Choice, type ErrorFilter, fitsChoice, fitsError, isLeftOut } from '../diagnosis/matching.ts'
+import { exists, onDriver } from '../diagnosis/open.ts'
 import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { changeLetters } from '../queue/dead-scan.ts'
 import { type RoutedLetter, routedLetterOf } from '../queue/routed-letters.ts'
@@ -134,6 +136,12 @@ export async function stepThroughRouted(
     if (!hasChanged() || signal.aborted) throw failure
   }
   return walk.isDone ? undefined : [walk.position, beganAt]
+}
+
+/** Makes a removed home again, with the codec of its letters' holder. A group is left out, because it would subscribe to its topic. */
+export async function remakeHome(backend: Backend, home: string, codec: string): Promise<void> {
+  if (isReserved(home) || (await exists(backend, home))) return
+  await onDriver(backend, home, (driver) => driver.settings({ codec }))
 }
 
 /** Leaves a row, as the count does, and a letter on which a handler works. */

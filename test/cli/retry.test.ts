@@ -2,6 +2,7 @@
 import { bytes } from 'millrace'
 import { describe, expect, it } from 'vitest'
 import { bury, messagesOf, millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
 import { failAll } from '../support/queue/letters/routing.ts'
 import { queueOn } from '../support/queues.ts'
 
@@ -88,4 +89,12 @@ describe('retry --payload', () => {
     const { url } = await openStore({ codec: bytes() })
     expect((await millrace('retry', url, 'q', 'a', '--payload', '1')).err).toContain('q has the codec bytes')
   })
+})
+
+it('sends the letters of a removed queue back only with --create', async () => {
+  const { url, backend } = await openStore()
+  await (await refuseOrders(backend, ['no zip', 'no zip'])).orders.remove({ force: true })
+  const words = ['retry', url, 'orders', '--from', 'refused', '--all', '--yes']
+  expect(await millrace(...words)).toMatchObject({ code: 1, err: expect.stringContaining('add --create') })
+  expect((await millrace(...words, '--create')).out).toContain('2 sent back to orders.')
 })

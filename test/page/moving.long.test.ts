@@ -115,7 +115,7 @@ it('an operator finds a run by its id and by its failed undo, and sees its delet
   const tab = await open(watched, 'workflows')
   await tab.enter("Start of a run's id", 'order-2')
   await tab.lists(tab.namesIn('Runs'), ['order-2'])
-  await tab.follow('Show runs')
+  await tab.follow('List all')
   await tab.lists(tab.namesIn('Runs'), ['order-2', 'order-1'])
   await order.pause()
   await tab.follow('order-1')

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import type { Choice } from '../../diagnosis/matching.ts'
-import { describeLetterLoss, when } from '../../diagnosis/words.ts'
+import { describeLetterLoss, describeStillRetried, when } from '../../diagnosis/words.ts'
 import type { Queue } from '../../index.ts'
 import { readLetterLimit } from '../../steering/confirmed-retries.ts'
-import { type ChosenRetries, chooseRetries, endChosenRetries } from '../../steering/retries.ts'
+import { type ChosenRetries, chooseRetries, countRunning, endChosenRetries } from '../../steering/retries.ts'
 import { WholeScan } from '../../steering/scan.ts'
 import { queueVerb, YES } from '../arguments.ts'
 import { describeLeftOut, flagsOfChoice, IN_TERMINAL, withChoice } from '../choice.ts'
@@ -60,8 +60,14 @@ async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<vo
   const confirmed = { retries: chosen.retries, choice: options, endedRetriesTotal }
   const { count: changed } = await endChosenRetries(scan, confirmed, action.end)
   const gone = changed < found.count ? ` The other ${found.count - changed} had moved on meanwhile.` : ''
+  const missed = options.giveUp && !gone ? await describeMissed(scan, options) : ''
   const pauses = options.run && changed > 0 ? await describePauses(opened, options.url, options.key) : ''
-  print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${pauses}`)
+  print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${missed}${pauses}`)
+}
+
+async function describeMissed(scan: WholeScan, choice: RetriesOptions): Promise<string> {
+  const missed = (await countRunning(scan, choice)) + (await chooseRetries(scan, choice, {})).retries.length
+  return missed > 0 ? ` ${describeStillRetried(missed)}` : ''
 }
 
 function describe(queue: Queue, { groups: all, leftOut: others }: ChosenRetries): Found {

@@ -137,7 +137,8 @@ export class Dispatcher {
   #runAction(route: ActionRoute, { httpCall, access, target }: RoutedCall): Promise<object | undefined> {
     const { action } = route
     const { queue, group } = target as Target
-    const find = () => this.#queues.find(target as Target, action, httpCall)
+    const mustExist = access.request.headers.get('if-match') === '*'
+    const find = () => this.#queues.find(target as Target, action, httpCall, mustExist)
     return this.#gateway.runAction(httpCall, route, { request: access.request, action, queue, group }, async () => find)
   }
 

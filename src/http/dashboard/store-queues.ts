@@ -83,10 +83,10 @@ export class StoreQueues {
 
   /**
    * Fulfils with the queue or the topic, which stays open until the request has its answer. With `checksStore`, an open object
-   * does not prove that its queue exists, because another process may have removed that.
+   * does not prove that its queue exists, because another process may have removed that, and no action creates the queue.
    */
   async find(target: Target, action: DashboardAction, httpCall: HttpCall, checksStore = false): Promise<Queue | Topic> {
-    const creates = action === 'push' || action === 'receive' || action === 'stream'
+    const creates = !checksStore && (action === 'push' || action === 'receive' || action === 'stream')
     // A removal closes the object of its queue.
     const last = this.#entries.get(target.name)
     if (last && insideOf(last.opened).isClosed) this.#entries.delete(target.name)

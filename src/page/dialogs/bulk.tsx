@@ -9,7 +9,7 @@ import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.ts'
 import { Button } from '../parts/controls.tsx'
 import { Text } from '../parts/text.tsx'
 import { post, type RequestError } from '../state/api.ts'
-import { changeLetters, countLetters } from '../state/bulk.ts'
+import { type Counted, changeLetters, countLetters } from '../state/bulk.ts'
 import { readAgain } from '../state/live.ts'
 import { closeDialog, dialog, notify } from '../state/overlays.ts'
 import { urlOf } from '../text/address.ts'
@@ -19,7 +19,7 @@ import { describeStaying } from '../text/letters.ts'
 import { queueTitle, quotedInFull } from '../text/names.ts'
 import { describeLeft, type Left } from '../text/results.ts'
 import { Dialog, type Loss } from './dialog.tsx'
-import { Way } from './letter.tsx'
+import { GoneHome, Way } from './letter.tsx'
 
 const REQUEUE = {
   route: 'requeue-dead',
@@ -50,9 +50,7 @@ interface Job {
 }
 
 type Phase =
-  | { name: 'counting' }
-  | { name: 'failed'; error: RequestError }
-  | { name: 'counted' | 'working'; total: number; selection: RoutedSelection }
+  { name: 'counting' } | { name: 'failed'; error: RequestError } | ({ name: 'counted' | 'working' } & Counted)
 
 export function confirmBulk(job: Job): void {
   dialog.value = <BulkDialog {...job} />
@@ -90,7 +88,8 @@ function useJob({ queue, verb, selection, others }: Job) {
       left.push(...(answer.left ?? []))
       return answer
     }
-    const bulk = { selection: phase.selection, send, signal: closed.signal, onProgress }
+    const create = verb === 'send-back' && phase.isHomeGone && { create: true }
+    const bulk = { selection: { ...phase.selection, ...create }, send, signal: closed.signal, onProgress }
     const end = await changeLetters(bulk, phase.total, perSecond).catch((error: RequestError) => error)
     if (!closed.signal.aborted) closeDialog()
     const [text, tone] = describeEnd(VERBS[verb].done, changed, phase.total, end, left)
@@ -149,6 +148,7 @@ function BulkDialog(job: Job) {
           <Text>{`${effect} ${describeStaying(job.others)}`.trimEnd()}</Text>
         </p>
       )}
+      {isAsking && job.verb === 'send-back' && phase.isHomeGone && <GoneHome queue={job.queue} />}
       {isAsking && job.verb !== 'purge' && total > 1 && <RateField {...{ total, perSecond, setPerSecond }} />}
       {phase.name === 'working' && (
         <div class="field">

@@ -4,7 +4,7 @@ import type { Enqueued } from '../../contract/api/queue.ts'
 import { Button } from '../parts/controls.tsx'
 import { DropWarning } from '../parts/drops.tsx'
 import { tellingDrops } from '../state/actions.ts'
-import { post } from '../state/api.ts'
+import { post, type RequestError } from '../state/api.ts'
 import { goTo } from '../state/navigation.ts'
 import { closeDialog, dialog, notify } from '../state/overlays.ts'
 import { links, urlOf } from '../text/address.ts'
@@ -12,6 +12,9 @@ import { findMistake, withJson } from '../text/json.ts'
 import { queueTitle, quoted, quotedInFull } from '../text/names.ts'
 import { Dialog, EDIT } from './dialog.tsx'
 import { useSubmit } from './submit.tsx'
+
+/** A push would otherwise bring back a queue that was removed while the dialog stood open. */
+const ONLY_IF_IT_EXISTS = { 'if-match': '*' }
 
 /** By queue. What was typed outlasts its dialog, until it is sent or discarded. */
 const drafts = new Map<string, ReturnType<typeof newDraft>>()
@@ -26,30 +29,37 @@ function randomId(): string {
   return `manual-${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
 }
 
-/** All tries of one draft have one id. So a try whose answer was lost stores no second message. */
+/** `tries` has an id for each message that the draft has been. So a try whose answer was lost stores no second message, and hides no other. */
 function newDraft() {
-  return { ownId: randomId(), payload: '', id: '', key: '', priority: '', delay: '' }
+  return { tries: new Map<string, string>(), payload: '', id: '', key: '', priority: '', delay: '' }
 }
 
 function EnqueueDialog({ queue }: { queue: string }) {
   const [fields, setFields] = useState(() => drafts.get(queue) ?? newDraft())
-  const { ownId } = fields
-  const field = (name: keyof typeof fields) => ({
+  const { tries, ...typed } = fields
+  const field = (name: keyof typeof typed) => ({
     value: fields[name],
     spellcheck: false,
     autocapitalize: 'off' as const,
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => {
-      const typed = { ...(drafts.get(queue) ?? fields), [name]: currentTarget.value }
-      drafts.set(queue, typed)
-      setFields(typed)
+      const edited = { ...(drafts.get(queue) ?? fields), [name]: currentTarget.value }
+      drafts.set(queue, edited)
+      setFields(edited)
       onEdit()
     },
   })
   const enqueue = async (): Promise<string | undefined> => {
+    const content = JSON.stringify(typed)
+    const ownId = tries.get(content) ?? randomId()
     const id = fields.id.trim() || ownId
     const [priority, delayMs] = [Number(fields.priority), Math.round(1000 * Number(fields.delay))]
     const body = withJson({ id, key: fields.key.trim() || undefined, priority, delayMs }, 'payload', fields.payload)
-    const { status } = await post<Enqueued>(urlOf(['queues', queue, 'push']), body)
+    const { status } = await post<Enqueued>(urlOf(['queues', queue, 'push']), body, ONLY_IF_IT_EXISTS).catch(
+      (error: RequestError) => {
+        if (error.isInDoubt) tries.set(content, id)
+        throw error
+      },
+    )
     if (status === 'duplicate' && id !== ownId)
       return `The queue has had a message ${quoted(id)} already. Nothing changed.`
     notify(
@@ -57,6 +67,9 @@ function EnqueueDialog({ queue }: { queue: string }) {
         ? ['Your earlier try has enqueued the message. Nothing changed.', 'warning']
         : [`Message ${quoted(id)} is enqueued.`, 'good'],
     )
+    const others = [...tries.values()].filter((other) => other !== id).map((other) => quoted(other))
+    if (others.length > 0)
+      notify([`An earlier try with another text may be enqueued too: ${others.join(', ')}.`, 'warning'])
     drafts.delete(queue)
     goTo(links.message(queue, id))
     return undefined

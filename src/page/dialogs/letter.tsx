@@ -4,6 +4,7 @@ import { isTransformed } from '../../contract/reserved/origin.ts'
 import type { Content, DeadStep, Message } from '../../http/dashboard/answers.ts'
 import { Button } from '../parts/controls.tsx'
 import { Facts } from '../parts/layout.tsx'
+import { Text } from '../parts/text.tsx'
 import { post } from '../state/api.ts'
 import { goTo } from '../state/navigation.ts'
 import { closeDialog, dialog, notify } from '../state/overlays.ts'
@@ -26,6 +27,7 @@ interface Letter {
   headers?: Message['headers']
   /** When the letter that the user sees has died. */
   diedUntil: number | undefined
+  isHomeGone?: true | undefined
 }
 
 /** An edit outlasts its dialog, until it is saved or discarded. If the letter has died again, only a new dialog can save it. */
@@ -38,6 +40,15 @@ export function confirmLetter(letter: Letter): void {
 /** Names both queues in full. The target comes from a header, so the user must confirm it. */
 export function Way({ from, to }: Record<'from' | 'to', string>) {
   return <Facts facts={Object.entries({ 'From queue': queueTitle(from), 'To queue': queueTitle(to) })} />
+}
+
+export function GoneHome({ queue }: { queue: string }) {
+  const text = `This store has no queue ${quoted(queueTitle(queue))}, so this makes one, with the default settings. If that queue is in another store, use millrace retry --from-url instead.`
+  return (
+    <p class="invalid">
+      <Text>{text}</Text>
+    </p>
+  )
 }
 
 function LetterDialog(letter: Letter) {
@@ -71,6 +82,7 @@ function LetterDialog(letter: Letter) {
       onSubmit={onSubmit}
     >
       {origin && <Way from={queue} to={origin.queue} />}
+      {origin && letter.isHomeGone && <GoneHome queue={origin.queue} />}
       {doubt && <p class="invalid">{doubt}</p>}
       {payload && (
         <label class="field">
@@ -112,11 +124,11 @@ function editable({ format, text }: Content): string {
 
 /** Fulfils with the reason if the letter stays. */
 async function requeue(
-  { queue, id, origin, diedUntil }: Letter,
+  { queue, id, origin, diedUntil, isHomeGone }: Letter,
   json: string | undefined,
 ): Promise<string | undefined> {
   const home = origin ?? { queue, id }
-  const selection = { ids: [id], from: origin && queue, diedUntil }
+  const selection = { ids: [id], from: origin && queue, diedUntil, create: isHomeGone }
   const body = json === undefined ? selection : withJson({ ...selection, hasPayload: true }, 'payload', json)
   const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
   if (count === 0) return describeLeft(left) || 'This letter was requeued or purged meanwhile. Nothing changed.'

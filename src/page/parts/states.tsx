@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import type { RequestError } from '../state/api.ts'
 import { readAgain } from '../state/live.ts'
-import { forgetKey, key } from '../state/navigation.ts'
+import { address, forgetKey, key } from '../state/navigation.ts'
 import type { Answer } from '../state/use-answer.ts'
 import { links } from '../text/address.ts'
 import { sentence, timeOfDay } from '../text/format.ts'
@@ -121,7 +121,13 @@ export function Problem({ error }: { error: RequestError }) {
 function wayOn({ isOutage, isRefusal }: RequestError): { icon: IconName; action: ComponentChildren } {
   if (isOutage) return { icon: 'store', action: <TryAgain /> }
   if (isRefusal && key.value) return { icon: 'lock', action: <Button onClick={forgetKey}>Use another key</Button> }
-  return { icon: isRefusal ? 'lock' : 'search', action: <LinkButton href={links.queues()}>Show all queues</LinkButton> }
+  const [title, href] = wayUp(address.value.path)
+  return { icon: isRefusal ? 'lock' : 'search', action: <LinkButton href={href}>{title}</LinkButton> }
+}
+
+function wayUp([section, name = '', ...rest]: readonly string[]): [title: string, href: string] {
+  if (section !== 'workflows' || name === '') return ['Show all queues', links.queues()]
+  return rest.length > 0 ? ['Show its workflow', links.workflow(name)] : ['Show all workflows', links.workflows()]
 }
 
 function TryAgain() {

@@ -54,9 +54,9 @@ export function get<T>(url: string, signal: AbortSignal, timeoutMs: number): Pro
 }
 
 /** A body that is a string is JSON already. */
-export function post<T>(url: string, body: object | string): Promise<T> {
+export function post<T>(url: string, body: object | string, more?: Readonly<Record<string, string>>): Promise<T> {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
-  const headers = { 'content-type': 'application/json', 'millrace-facts': 'true' }
+  const headers = { 'content-type': 'application/json', 'millrace-facts': 'true', ...more }
   return request(url, { method: 'POST', body: text, headers, signal: AbortSignal.timeout(SLOW_MS) })
 }
 

@@ -19,16 +19,23 @@ export interface Bulk {
   readonly onProgress: (total: number) => void
 }
 
+export interface Counted extends Pick<DeadStep, 'isHomeGone'> {
+  readonly total: number
+  readonly selection: RoutedSelection
+}
+
 /** Fulfils with the count, and with a selection that leaves out the letters that die from now on. */
-export async function countLetters(bulk: Bulk): Promise<{ total: number; selection: RoutedSelection }> {
+export async function countLetters(bulk: Bulk): Promise<Counted> {
   let diedUntil = 0
   let total = 0
-  for await (const { count, lastDeadAt = 0 } of steps(bulk)) {
+  let home = {}
+  for await (const { count, lastDeadAt = 0, isHomeGone } of steps(bulk)) {
+    if (isHomeGone) home = { isHomeGone }
     total += count
     diedUntil = Math.max(diedUntil, lastDeadAt)
     bulk.onProgress(total)
   }
-  return { total, selection: { ...bulk.selection, diedUntil } }
+  return { total, selection: { ...bulk.selection, diedUntil }, ...home }
 }
 
 /** Changes `counted` letters at most. Fulfils with false if the signal has stopped it early. */

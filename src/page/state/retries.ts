@@ -3,6 +3,7 @@
  * message twice, although it may fail again meanwhile.
  */
 import type { RetryEnd } from '../../contract/driver/waiting-retries.ts'
+import { describeStillRetried } from '../../diagnosis/words.ts'
 import type { EndedRetries, RetryList, RetryQuery } from '../../http/dashboard/answers.ts'
 import { urlOf } from '../text/address.ts'
 import { count, counted } from '../text/format.ts'
@@ -65,6 +66,14 @@ function refuse(reason: string): undefined {
   return undefined
 }
 
+/** A sentence to append, if the count before a give-up has missed some messages. */
+async function describeMissed(queue: string, error: string | undefined): Promise<string> {
+  const url = urlOf(['queues', queue, 'retries'], { error })
+  const step = await get<RetryList>(url, new AbortController().signal, SLOW_MS).catch(() => undefined)
+  const missed = step ? step.retries.length + (step.running ?? 0) : 0
+  return missed > 0 ? ` ${describeStillRetried(missed)}` : ''
+}
+
 export async function endRetries(queue: string, end: RetryEnd, listed: Listed): Promise<void> {
   const { route, done } = ENDS[end]
   const { steps, total, hasOthers, error, endedRetriesTotal = 0 } = listed
@@ -83,8 +92,9 @@ export async function endRetries(queue: string, end: RetryEnd, listed: Listed): 
     const gone =
       changed < total ? ` The other ${count(total - changed)} were running, had ended, or had another error.` : ''
     const left = hasOthers ? ' Those with another error stay in the tab Retries.' : ''
-    const text = changed > 0 ? describe() + gone + left : `${GONE} Nothing changed.`
-    notify([text, changed === total && deleted === 0 ? 'good' : 'warning'])
+    const missed = end === 'dead' && changed === total ? await describeMissed(queue, error) : ''
+    const text = changed > 0 ? describe() + gone + missed + left : `${GONE} Nothing changed.`
+    notify([text, changed === total && deleted === 0 && !missed ? 'good' : 'warning'])
   } catch (failure) {
     const [text] = describeFailure(failure as RequestError)
     notify([changed > 0 ? `${describe()} The next step has failed: ${text}` : text, 'alarm'])

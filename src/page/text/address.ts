@@ -2,6 +2,7 @@
  * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the dashboard works under any path and the
  * server needs no route for a view.
  */
+import type { RunChoice } from '../../contract/monitoring/run-choice.ts'
 import { queueTitle } from './names.ts'
 
 export type Query = Readonly<Record<string, string | undefined>>
@@ -20,6 +21,12 @@ export const links = {
   deadQueues: () => hrefOf(['dead']),
   workflows: (query?: Query) => hrefOf(['workflows'], query),
   workflow: (workflow: string, query?: Query) => hrefOf(['workflows', workflow], query),
+  /** The runs that a finding counts, in the tab that fits. */
+  runsOf(workflow: string, { state, blocked, outage, undoFailed, heldBy, heldIn, endedAfter }: RunChoice) {
+    const flags = { blocked, outage, undoFailed, queued: heldBy === 'turn', running: heldBy === 'value', held: heldBy }
+    const tab = state ?? Object.entries(flags).find(([, isSet]) => isSet)?.[0]
+    return hrefOf(['workflows', workflow], { state: tab, heldBy, heldIn, endedAfter: endedAfter?.toString() })
+  },
   run: (workflow: string, id: string) => hrefOf(['workflows', workflow, 'runs', id]),
   schedules: () => hrefOf(['schedules']),
 }

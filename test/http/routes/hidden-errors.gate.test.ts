@@ -166,7 +166,7 @@ const IS_NAME = /^(\w+\.)*(name|id|key|run|step|queue|workflow|source|unreached)
 /** These files quote settings and names, which no payload can reach. */
 const OF_SETTINGS = /schedules|error-base/
 /** These warnings quote a setting, or the id of a run. */
-const IN_WARNINGS = /causes.(stores\.ts (from|to)|workflows\.ts (other|cron))$/
+const IN_WARNINGS = /causes.(stores\.ts (from|to)|workflows\.ts (other|cron|schedules))$/
 
 it('hides each error in the source that quotes more than a name', () => {
   const root = join(import.meta.dirname, '../../../src')

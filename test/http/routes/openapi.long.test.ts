@@ -66,7 +66,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
           .map((end) => end && Number(end))
         const field = `${operation.operationId}.${name}`
         expect(type === 'integer' ? [minimum, maximum] : undefined, field).toEqual(range)
-        expect(choices?.toSorted(), field).toEqual(error.match(/(?<=')\w+(?=')/g)?.sort())
+        expect(choices?.toSorted(), field).toEqual(error.match(/(?<=')[\w-]+(?=')/g)?.sort())
       }
     }
   })

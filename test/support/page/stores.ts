@@ -35,7 +35,7 @@ export async function onServer(store: keyof typeof SERVERS) {
   const network = await startTcpProxy(server.port)
   onTestFinished(() => network.stop())
   const connect = ({ port }: { port: number }) => closedAtEnd(SERVERS[store].open(`127.0.0.1:${port}`))
-  return { backend: connect(server), watched: connect(network), network }
+  return { backend: connect(server), watched: connect(network), network, url: server.url }
 }
 
 /** All queues have one hash tag, so that a letter can move between them in one step. */

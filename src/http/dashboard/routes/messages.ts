@@ -7,6 +7,7 @@ import type { QueueStats } from '../../../contract/driver/driver.ts'
 import { describeValue } from '../../../contract/errors/errors.ts'
 import { adviseOnMessage } from '../../../diagnosis/advice.ts'
 import { isMovedInStore } from '../../../diagnosis/dead/routed.ts'
+import { exists } from '../../../diagnosis/open.ts'
 import type { OpenQueue } from '../../../engine/store/open-queue.ts'
 import { rerun } from '../../../queue/history.ts'
 import { Scan } from '../../../steering/scan.ts'
@@ -94,13 +95,15 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
   const { progress: _, cursor: __, ...shown } = { progress: undefined, cursor: undefined, ...explanation }
   const whole = message && showWhole(message, view)
   const home = whole?.origin?.part === undefined ? whole?.origin?.queue : undefined
+  const isHomeGone = home !== undefined && !(await exists(backend, home).catch(() => true))
   const isMoved = explanation.state === 'dead-elsewhere' && (await isMovedInStore(backend, name, id))
   return {
     explanation: shown,
     advice,
     ...(whole && { message: whole }),
     ...(isMoved && explanation.movedTo !== undefined && { holder: explanation.movedTo }),
-    takesJson: home === undefined ? view.isJson : await takesJson(context, home),
+    ...(isHomeGone && { isHomeGone }),
+    takesJson: home === undefined || isHomeGone ? view.isJson : await takesJson(context, home),
   }
 }
 

@@ -4,6 +4,8 @@
  */
 import { Encoded, textOf } from '../../../contract/codecs/codec.ts'
 import { describeValue } from '../../../contract/errors/errors.ts'
+import { exists } from '../../../diagnosis/open.ts'
+import { codecOf } from '../../../engine/letters/letter-format.ts'
 import { encodePayload, repairOwn } from '../../../queue/repair.ts'
 import type { RoutedLetter } from '../../../queue/routed-letters.ts'
 import { SendBack } from '../../../queue/send-back.ts'
@@ -11,6 +13,7 @@ import {
   purgeLetter,
   type RoutedJob,
   type RoutedPosition,
+  remakeHome,
   stepThroughRouted,
 } from '../../../steering/routed-letters.ts'
 import { Refusal } from '../../errors.ts'
@@ -32,7 +35,8 @@ export async function countDead(context: RouteContext, selection: RoutedSelectio
   }
   const holder = insideOf(await context.queue(from))
   const rest = await stepThrough(context, selection, { verb: 'count', holder, take, hasChanged: () => false })
-  return { count, ...(count > 0 && { lastDeadAt }), ...rest }
+  const isHomeGone = rest.isDone && !(await exists(context.backend, context.name))
+  return { count, ...(count > 0 && { lastDeadAt }), ...(isHomeGone && { isHomeGone }), ...rest }
 }
 
 export async function purgeDead(context: RouteContext, selection: RoutedSelection): Promise<DeadStep> {
@@ -65,8 +69,12 @@ export async function requeueDead(context: RouteContext, given: DeadRequeue): Pr
 
 async function sendBack(context: RouteContext, request: DeadRequeue, from: string): Promise<DeadStep> {
   await context.authorize('requeue-dead', from)
-  const bytes = request.payload === undefined ? undefined : await encodeRepair(context, request)
   const holder = insideOf(await context.queue(from))
+  if (request.create) {
+    await remakeHome(context.backend, context.name, codecOf(holder).name)
+    context.monitor.forget(context.name)
+  }
+  const bytes = request.payload === undefined ? undefined : await encodeRepair(context, request)
   const back = new SendBack(insideOf(await context.queue()), holder)
   const take = (letters: readonly RoutedLetter[]) => back.send(letters, bytes)
   const job = { verb: 'requeue', holder, take, hasChanged: () => back.report.requeued > 0 } as const
@@ -106,8 +114,8 @@ async function stepThrough(
   job: RoutedJob,
 ): Promise<Pick<DeadStep, 'after' | 'isDone'>> {
   const { ids, error, text, after } = selection
-  const { signal, hidePayloads } = context
-  const home = (await context.queue()).name
+  // The letters outlast their home.
+  const { name: home, signal, hidePayloads } = context
   const listing = [home, job.holder.name, job.verb, ids, error, text]
   const from = after === undefined ? undefined : decodeCursor<RoutedPosition>(listing, after)
   const next = await readsOf(context).admit(() =>

@@ -8,7 +8,7 @@ import type { RetryEnd } from '../../../contract/driver/waiting-retries.ts'
 import { InvalidOptionError } from '../../../contract/errors/errors.ts'
 import { duration, integer, name, type Rule } from '../../../contract/validation/check-options.ts'
 import { readLetterLimit } from '../../../steering/confirmed-retries.ts'
-import { chooseRetries, endChosenRetries } from '../../../steering/retries.ts'
+import { chooseRetries, countRunning, endChosenRetries } from '../../../steering/retries.ts'
 import type { Scan } from '../../../steering/scan.ts'
 import type { EndedRetries, ListedRetries, RetryGroups, RetryList, RetryQuery } from '../answers.ts'
 import type { RouteContext } from '../route.ts'
@@ -46,7 +46,8 @@ export function listRetries(context: RouteContext, query: RetryQuery): Promise<R
   return readsOf(context).admit(async () => {
     const scan = await scanOf(context)
     const letterLimit = query.after === undefined && (await readLetterLimit(scan.open))
-    const step = { ...(await listStep(scan, query)), ...(letterLimit && { letterLimit }) }
+    const running = query.after === undefined && (await countRunning(scan, { error: query.error }))
+    const step = { ...(await listStep(scan, query)), ...(letterLimit && { letterLimit }), ...(running && { running }) }
     // The count comes after the scan, so that no listed retry can stem from a colleague's click.
     const seen = query.endedRetriesTotal
     if (seen === undefined || seen === ((await scan.stats()).endedRetriesTotal ?? 0)) return step

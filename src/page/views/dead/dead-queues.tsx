@@ -24,11 +24,11 @@ export function DeadQueuesView() {
   )
 }
 
-/** A letter counts for the queue in which it has failed. Its holder counts it too, unless those queues show all its letters. */
+/** A letter counts for the queue in which it has failed. Its holder counts those that no queue of the store shows. */
 function lettersOf(queue: Extract<QueueSummary, { stats: object }>, shownAtHome: number) {
   const own = deadOf(queue)
   const { routedFrom, stats } = queue
-  return routedFrom && stats.ready > shownAtHome ? { ...own, value: own.value + stats.ready } : own
+  return routedFrom && stats.ready > shownAtHome ? { ...own, value: own.value + stats.ready - shownAtHome } : own
 }
 
 function DeadQueues({ queues }: Overview) {

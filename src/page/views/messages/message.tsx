@@ -45,7 +45,7 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
         badge={fresh && !isOtherId && <Badge label={isGone ? GONE : labelOf(fresh)} />}
       >
         {fresh?.message && !('cancelRequested' in fresh.explanation) && (
-          <Actions queue={queue} message={fresh.message} takesJson={fresh.takesJson} />
+          <Actions queue={queue} message={fresh.message} takesJson={fresh.takesJson} isHomeGone={fresh.isHomeGone} />
         )}
         {state === 'unknown' && !isOtherId && (
           <LinkButton href={links.deadLetters(queue, { search: id })}>Search dead letters</LinkButton>
@@ -98,9 +98,10 @@ interface ActionsProps {
   queue: string
   message: Message
   takesJson: boolean
+  isHomeGone: true | undefined
 }
 
-function Actions({ queue, message, takesJson }: ActionsProps) {
+function Actions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
   const { id, state, number, origin } = message
   // A follow-up waits for the end of a claim, and not for a time.
   const seen = id.startsWith(FOLLOW_UP) ? undefined : seenOf(message)
@@ -121,7 +122,7 @@ function Actions({ queue, message, takesJson }: ActionsProps) {
           Cancel
         </Action>
       )}
-      <LetterActions {...{ queue, message, takesJson }} />
+      <LetterActions {...{ queue, message, takesJson, isHomeGone }} />
       {seen && (
         <Action
           icon={state === 'delayed' ? 'play' : 'retry'}
@@ -147,7 +148,7 @@ function isRepairable(message: Message, takesJson: boolean): boolean {
   return takesJson && payload?.format !== 'base64' && (wayBackOf(message) !== undefined || state === 'dead')
 }
 
-function LetterActions({ queue, message, takesJson }: ActionsProps) {
+function LetterActions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
   const { id, state, payload, headers } = message
   const origin = wayBackOf(message)
   const diedUntil = origin ? message.enqueuedAt : message.deadAt
@@ -155,13 +156,15 @@ function LetterActions({ queue, message, takesJson }: ActionsProps) {
   return (
     <>
       {isEditable && (
-        <Action onClick={() => confirmLetter({ queue, id, origin, payload, headers, diedUntil })}>Edit payload</Action>
+        <Action onClick={() => confirmLetter({ queue, id, origin, payload, headers, diedUntil, isHomeGone })}>
+          Edit payload
+        </Action>
       )}
       {origin && (
         <Action
           icon="retry"
           look={RETRY_VERBS[state] ? undefined : 'primary'}
-          onClick={() => confirmLetter({ queue, id, origin, diedUntil })}
+          onClick={() => confirmLetter({ queue, id, origin, diedUntil, isHomeGone })}
         >
           Send back
         </Action>

@@ -36,6 +36,7 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
                   ? `The groups count only the first ${counted(total, 'message')}. The buttons reach the others too.`
                   : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
               </p>
+              <Action onClick={() => confirmRetries(queue, 'dead', { endedRetriesTotal })}>Give up all</Action>
               <Action icon="play" onClick={() => confirmRetries(queue, 'ready', { endedRetriesTotal })}>
                 Run all
               </Action>
@@ -46,7 +47,11 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
               <Group key={group.error} {...{ queue, group, endedRetriesTotal }} />
             ))}
           </ul>
-          {ungrouped && <p class="card-note">Rarer errors have {counted(ungrouped, 'more message')}.</p>}
+          {ungrouped && (
+            <p class="card-note">
+              Rarer errors have {counted(ungrouped, 'more message')}. The buttons for all reach those too.
+            </p>
+          )}
         </>
       )}
     </Loaded>

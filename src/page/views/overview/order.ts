@@ -20,7 +20,7 @@ export function isTroubled(entry: Entry): boolean {
   return rankOf(entry) < UNTROUBLED
 }
 
-/** A run may wait for its user for days, and a busy workflow is always read in part. Neither needs attention. */
+/** A run may wait for its user for days, and a very busy workflow is always read in part. Neither needs attention. */
 export function needsAttention({ code, severity }: AnyFinding): boolean {
   return code !== 'waiting' && !(code === 'unchecked' && severity === 'note')
 }

@@ -89,7 +89,7 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
             <Statement sentence={`This queue cannot be read. ${sentence(error)}`} />
           </div>
         )}
-        <Statements findings={findings} />
+        <Statements findings={findings} workflow={name} />
       </td>
     </tr>
   )

@@ -1,7 +1,7 @@
 /** The failed runs of a workflow by error, each group with a button that retries it. */
 import type { JSX } from 'preact'
 import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.ts'
-import { confirmRetryRuns } from '../../dialogs/confirm.tsx'
+import { confirmRetryRuns, type FailedChoice } from '../../dialogs/confirm.tsx'
 import { Action, LinkButton } from '../../parts/controls.tsx'
 import { Card } from '../../parts/layout.tsx'
 import { Loaded, Problem } from '../../parts/states.tsx'
@@ -42,8 +42,18 @@ export function FailedRuns(props: {
     .slice(0, isBrief ? BRIEF_GROUPS : MAX_GROUPS)
   const hint = `${counted(groups.length, 'error')} in ${hasMore ? 'the newest ' : ''}${counted(data.count, 'run')}`
   const all = <LinkButton href={links.workflow(workflow, { state: 'failed' })}>All errors</LinkButton>
+  const tools = (
+    <>
+      {(isBrief || error) && shown.length < groups.length && all}
+      {!error && groups.length > 1 && (hasMore || groups.some(({ retryable }) => retryable > 0)) && (
+        <Action icon="retry" onClick={() => confirmRetryRuns(workflow, sumOf(groups), hasMore || isCut(data))}>
+          Retry all
+        </Action>
+      )}
+    </>
+  )
   return (
-    <Card title="Failures" hint={hint} tools={(isBrief || error) && shown.length < groups.length && all}>
+    <Card title="Failures" hint={hint} tools={tools}>
       <Loaded answer={answer} isPart>
         {() => (
           <ul class="groups">
@@ -55,6 +65,17 @@ export function FailedRuns(props: {
       </Loaded>
     </Card>
   )
+}
+
+function sumOf(groups: readonly FailedGroup[]): FailedChoice {
+  const sum = (field: 'retryable' | 'undoFailed') => groups.reduce((total, group) => total + group[field], 0)
+  const lastFailedAt = Math.max(...groups.map((group) => group.lastFailedAt))
+  return { retryable: sum('retryable'), undoFailed: sum('undoFailed'), lastFailedAt }
+}
+
+/** Some runs are in no group. */
+function isCut({ groups, count }: FailedGroups): boolean {
+  return groups.reduce((left, group) => left - group.count, count) > 0
 }
 
 function Group({ workflow, group, hasMore }: GroupProps): JSX.Element {

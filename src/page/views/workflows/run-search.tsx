@@ -1,6 +1,6 @@
 /** Finds runs by the start of their id, in one workflow after the other. */
 import type { JSX } from 'preact'
-import type { RunList } from '../../../http/dashboard/answers.ts'
+import type { RunList, WorkflowSummary } from '../../../http/dashboard/answers.ts'
 import type { RunSummary } from '../../../workflow/index.ts'
 import { Card } from '../../parts/layout.tsx'
 import { Loaded, NoneFound } from '../../parts/states.tsx'
@@ -21,7 +21,9 @@ interface Found {
   readonly gaps: { readonly workflow: string; readonly error?: RequestError }[]
 }
 
-export function RunSearch({ workflows, idPrefix }: { workflows: readonly string[]; idPrefix: string }): JSX.Element {
+export function RunSearch({ all, idPrefix }: { all: readonly WorkflowSummary[]; idPrefix: string }): JSX.Element {
+  const workflows = all.map(({ name }) => name)
+  const paused = all.filter(({ findings }) => findings.some(({ code }) => code === 'paused')).map(({ name }) => name)
   const answer = useReading(
     JSON.stringify([idPrefix, workflows]),
     (signal) => search(workflows, idPrefix, signal),
@@ -33,7 +35,7 @@ export function RunSearch({ workflows, idPrefix }: { workflows: readonly string[
         {(_, { runs, gaps }) => (
           <>
             {runs.length > 0 ? (
-              <RunTable runs={runs} />
+              <RunTable runs={runs} paused={paused} />
             ) : (
               <NoneFound
                 icon="search"
@@ -72,7 +74,7 @@ async function search(workflows: readonly string[], idPrefix: string, signal: Ab
   return found
 }
 
-function RunTable({ runs }: Pick<Found, 'runs'>): JSX.Element {
+function RunTable({ runs, paused }: Pick<Found, 'runs'> & { paused: readonly string[] }): JSX.Element {
   return (
     <Table
       label="Runs"
@@ -81,7 +83,11 @@ function RunTable({ runs }: Pick<Found, 'runs'>): JSX.Element {
       columns={[
         { title: 'Run', cell: ({ workflow, id }) => <NameLink href={links.run(workflow, id)} name={id} isId /> },
         { title: 'Workflow', cell: ({ workflow }) => <NameLink href={links.workflow(workflow)} name={workflow} /> },
-        { title: 'State', width: 'medium', cell: (run) => <Badge label={labelOfRun(run)} /> },
+        {
+          title: 'State',
+          width: 'medium',
+          cell: (run) => <Badge label={labelOfRun(run, paused.includes(run.workflow))} />,
+        },
         { title: 'Started', width: 'medium', look: 'number', cell: ({ startedAt }) => <When at={startedAt} /> },
       ]}
     />

@@ -120,7 +120,7 @@ function PageButtons({ from, total }: StepPage): JSX.Element {
 }
 
 function Details({ status, page: { total, open } }: RunDetail): JSX.Element {
-  const { key, startedAt, endedAt, parent } = status
+  const { key, startedAt, endedAt, firstEndedAt, parent } = status
   const parentLink = parent && (
     <NameLink href={links.run(parent.workflow, parent.id)} name={`${parent.workflow} › ${parent.id}`} />
   )
@@ -130,7 +130,8 @@ function Details({ status, page: { total, open } }: RunDetail): JSX.Element {
         facts={[
           ['Key', key],
           ['Started', startedAt === undefined ? 'Not yet' : <When at={startedAt} />],
-          ['Ended', endedAt && <When at={endedAt} />],
+          ['Ended', endedAt && <When at={firstEndedAt ?? endedAt} />],
+          ['Undos retried', firstEndedAt && endedAt && <When at={endedAt} />],
           ['Took', timeTaken(status)],
           ['Steps', `${count(total - open)} of ${count(total)} have ended`],
           ['Started by', parentLink],

@@ -73,7 +73,7 @@ export function WorkflowTable({ rows, newest, isBrief }: TableProps) {
                 <When at={runs?.lastAt} />
               </td>
               <td class="statements">
-                <Statements findings={shown} />
+                <Statements findings={shown} workflow={name} />
               </td>
             </tr>
           )

@@ -25,9 +25,7 @@ export function WorkflowsView({ query: { idPrefix } }: { query: Query }) {
           onSearch={(text) => goTo(links.workflows({ idPrefix: text }))}
         />
       </Heading>
-      {idPrefix && answer.data && (
-        <RunSearch key={idPrefix} idPrefix={idPrefix} workflows={answer.data.workflows.map(({ name }) => name)} />
-      )}
+      {idPrefix && answer.data && <RunSearch key={idPrefix} idPrefix={idPrefix} all={answer.data.workflows} />}
       <Loaded answer={answer}>
         {({ workflows: newest }, { workflows }) => (
           <div class="card">

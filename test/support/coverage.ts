@@ -22,7 +22,7 @@ async function getProvider() {
 const { startCoverage, takeCoverage, stopCoverage } = v8
 
 /** The counters double the processor time of a test. So `vitest.config.ts` turns them off for most long tests. */
-const ifCounted = (method) => (options) => (process.env.MILLRACE_UNCOUNTED ? undefined : method.call(v8, options))
+const ifCounted = (method) => (options) => (process.env['MILLRACE_UNCOUNTED'] ? undefined : method.call(v8, options))
 
 // An isolated test file loads this module again, so a copy of `v8` would lack its session.
 // biome-ignore lint/style/noDefaultExport: Vitest loads a provider by its default export

@@ -11,8 +11,8 @@ import type { Verbs } from './worker-process.ts'
 /** `ms` is the time for which a handler waits. With `isFromStart`, the measurement begins at the worker's first message. */
 export type Load = Readonly<Record<'keys' | 'lanes' | 'ms' | 'workers', number>> & { readonly isFromStart?: boolean }
 
-export const BUSY = 'share of busy lanes'
-export const IDLE = 'idle ms of a lane for each job'
+const BUSY = 'share of busy lanes'
+const IDLE = 'idle ms of a lane for each job'
 
 const WORKER = new URL('worker-process.ts', import.meta.url)
 const WINDOW_MS = scaled(1_500)

@@ -1,0 +1,5 @@
+export * from './handlers.ts'
+export * from './rows.ts'
+export * from './times.ts'
+export * from './views.ts'
+export * from './world.ts'

@@ -28,7 +28,8 @@ export interface Protocol {
 }
 
 export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
-  Millrace: { down: [{ code: /^ERR_MILLRACE_OUTAGE$/ }] },
+  // A store that gives no answer may still have taken the enqueue or the forward.
+  Millrace: { down: [{ code: /^ERR_MILLRACE_OUTAGE$/ }], unclear: [{ code: /^ERR_MILLRACE_BACKEND_UNAVAILABLE$/ }] },
   sockets: {
     down: [{ syscall: /^connect$/ }, { code: /^(ECONNREFUSED|E(HOST|NET)UNREACH|UND_ERR_CONNECT_TIMEOUT)$/ }],
     unclear: [{ code: /^(ECONN(RESET|ABORTED)|EPIPE|UND_ERR_SOCKET)$/ }],

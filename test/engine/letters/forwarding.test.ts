@@ -3,6 +3,7 @@ import { type Delivery, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { faultyBackend, marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { onFakeClock } from '../../support/fake-clock.ts'
 import { HandClock } from '../../support/sources/memory/harness.ts'
 
 const FORGETFUL = [{ retention: { outcomesMs: 0 } }, { retention: { maxOutcomes: 0 } }, { ephemeral: true }]
@@ -30,6 +31,33 @@ describe('the copy of a message on another backend', () => {
     }
     expect(await to.size()).toBe(300)
   })
+
+  it.each([
+    ['again', { ifExists: 'again' }],
+    ['keepOpen', { ifExists: 'keepOpen' }],
+  ])('is stored for each message that takes the id of a finished one at once, with %s', (_, options) =>
+    onFakeClock(async () => {
+      await using from = new Queue<number>('from', { backend: memoryBackend() })
+      await using to = new Queue<number>('to', { backend: memoryBackend() })
+      for (let number = 0; number < 3; number += 1) {
+        await from.enqueue(number, { id: 'x', ...options })
+        await (await from.receive())?.forward(to, number)
+      }
+      expect(await to.size()).toBe(3)
+    }),
+  )
+
+  it('is stored for a follow-up that has come in the millisecond of its first message', () =>
+    onFakeClock(async () => {
+      await using from = new Queue<string>('from', { backend: memoryBackend() })
+      await using to = new Queue<string>('to', { backend: memoryBackend() })
+      await from.enqueue('old', { id: 'x' })
+      const first = await from.receive()
+      await from.enqueue('new', { id: 'x', ifExists: 'again' })
+      await first.forward(to, 'old')
+      await (await from.receive()).forward(to, 'new')
+      expect([await to.tryTake(), await to.tryTake()]).toEqual(['old', 'new'])
+    }))
 
   it('is stored once when the forward is repeated, also by a worker of an earlier release', () =>
     marbles(async ({ scheduler }) => {

@@ -2,6 +2,7 @@ import { bytes, Queue, RetryAfter } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { adviseOnMessage } from '../../src/diagnosis/advice.ts'
+import { refuseOrders } from '../support/diagnosis/routed.ts'
 import { onFakeClock, pass } from '../support/fake-clock.ts'
 
 function open(options = {}) {
@@ -143,4 +144,12 @@ it.each([
   const { queue, adviceOn } = open()
   await prepare(queue)
   expect((await adviceOn('a')).notes.join()).not.toContain('no further call')
+})
+
+it('warns of no handler for a routed letter that was purged', async () => {
+  const backend = memoryBackend()
+  const { refused } = await refuseOrders(backend, ['no zip', 'no zip'])
+  const [{ id }] = await Array.fromAsync(refused.peek())
+  await refused.cancel(id)
+  expect((await adviseOnMessage(backend, 'refused', id)).advice.notes).toEqual([])
 })

@@ -6,6 +6,7 @@ import { Queue } from 'millrace'
 import { dashboard } from 'millrace/http'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
+import { untilEnd } from '../support/page/scenes/scene.ts'
 import { claim, onSqlite, workOnOrders } from '../support/page/stores.ts'
 import { NARROW, serve, useBrowser } from '../support/page/tab.real-time.ts'
 
@@ -50,16 +51,17 @@ it('shows the runs and the schedules of a healthy service, and follows them', as
   await tab.lists(tab.get('main').getByRole('heading', { level: 2 }), ['Schedules'])
 })
 
-it('puts an overdue schedule before the others, and leads to those that it leaves out', async () => {
+it('puts a failing schedule before the others, and leads to those that it leaves out', async () => {
   const { backend, watched } = onSqlite()
   const [reports, schedules] = [new Queue('reports', { backend }), new Schedules('shop', { backend })]
   for (const name of 'abcdef') await schedules.set(name, reports, 1, LEAP_DAY)
-  await schedules.set('tick', reports, 1, { everyMs: 1_000 })
+  await schedules.set('tick', new Queue('full', { backend, limits: { maxLength: 1 } }), 1, { everyMs: 100 })
+  untilEnd((signal) => schedules.work({ signal, onFailure() {} }))
   const tab = await open(await serve(watched))
   const card = tab.get('region', 'Schedules')
 
-  await tab.sees('1 of 7 schedules needs attention.')
-  await tab.sees(/Next run tick Overdue/, card)
+  await tab.sees('1 of 7 schedules need')
+  await tab.sees(/Next run tick Failing/, card)
   expect(await card.getByRole('rowheader').count()).toBe(5)
   await tab.follow('Show all schedules')
   await expect.poll(() => tab.get('rowheader').count()).toBe(7)

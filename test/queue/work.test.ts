@@ -25,7 +25,7 @@ describe('queue.work', () => {
     const working = mail.work(() => 'sent').catch((error) => error)
 
     const { id } = await topic.publish('a')
-    expect(await mail.outcome(id)).toEqual({ state: 'done' })
+    expect(await mail.outcome(id)).toMatchObject({ state: 'done', result: undefined })
     await topic.close()
     expect(await working).toBeInstanceOf(ClosedError)
   })

@@ -34,6 +34,8 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
   const state = number === undefined ? fresh?.explanation.state : undefined
   const lastName = useRef<string | undefined>(undefined)
   if (fresh?.message) lastName.current = nameOfMessage(fresh.message)
+  const wasWaitingLetter = useRef(false)
+  if (fresh?.message) wasWaitingLetter.current = !!fresh.message.origin && fresh.message.state === 'ready'
   const [letter, setLetter] = useState<'found' | 'gone'>()
   const isOtherId = state === 'unknown' && letter === 'found'
   const isGone = state === 'dead-elsewhere' && letter === 'gone'
@@ -54,7 +56,8 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
       <Loaded answer={answer}>
         {(_, detail) => (
           <>
-            {!isOtherId && (isGone ? <Gone {...detail} /> : <Reason {...detail} />)}
+            {!isOtherId &&
+              (isGone ? <Gone {...detail} /> : <Reason {...detail} wasWaitingLetter={wasWaitingLetter.current} />)}
             {(state === 'unknown' || state === 'dead-elsewhere') && (
               <LetterSearch
                 {...{ queue, id }}
@@ -82,8 +85,10 @@ function labelOf({ explanation, message }: MessageDetail): Label {
   return MESSAGE_STATES[message?.origin && asShown(message).state === 'dead' ? 'dead' : explanation.state]
 }
 
-function Reason(detail: MessageDetail) {
-  const { advice, message } = detail
+/** The last letter of a holder leaves no sign that the queue has only held letters, so the notes on a handler would be wrong. */
+function Reason(detail: MessageDetail & { wasWaitingLetter: boolean }) {
+  const { message, explanation, wasWaitingLetter } = detail
+  const advice = wasWaitingLetter && explanation.state === 'cancelled' ? { ...detail.advice, notes: [] } : detail.advice
   return (
     <Why
       subject="This message"

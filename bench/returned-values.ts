@@ -1,4 +1,4 @@
-// What it costs that an outcome names `storeResult`: a handler that returns a value, against one that returns nothing.
+// What it costs that an outcome names `storeResult`: a handler that returns a value, against the same with `storeResult: false`.
 // Words choose scenarios: `memory`, `SQLite`, `Redis` or `PostgreSQL`.
 import { type Backend, consume, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
@@ -12,6 +12,7 @@ import { postgres, redis, type Started, sqlite } from './support/waking/stores.t
 const STORES = { SQLite: sqlite, Redis: redis, PostgreSQL: postgres }
 const MESSAGES = scaled(5_000)
 const LANES = 16
+const VALUE = { sent: true }
 
 function scenarioOf(store: 'memory' | keyof typeof STORES): Scenario {
   let server: Started | undefined
@@ -26,21 +27,21 @@ function scenarioOf(store: 'memory' | keyof typeof STORES): Scenario {
     await server?.stop()
     backend = server = undefined
   }
-  async function run(value: unknown): Promise<Sample> {
+  async function run(options: object): Promise<Sample> {
     const queue = new Queue<number>(crypto.randomUUID(), { backend: backend as Backend })
     await queue.enqueueAll(Array.from({ length: MESSAGES }, (_, payload) => ({ payload })))
     const source = queue.source({ until: 'empty' })
-    const sample = await timed(MESSAGES, () => consume(source, async () => value, { concurrency: LANES }))
+    const sample = await timed(MESSAGES, () => consume(source, async () => VALUE, { concurrency: LANES, ...options }))
     await queue.remove({ force: true })
     return { ...sample, amounts: { 'worker, µs a message': sample.cpuUs / MESSAGES } }
   }
-  const contender = (name: string, value?: unknown): Contender => ({ name, setUp, run: () => run(value), tearDown })
+  const contender = (name: string, options = {}): Contender => ({ name, setUp, run: () => run(options), tearDown })
   return {
     title: `${store}: ${MESSAGES} messages in ${LANES} lanes`,
-    baseline: 'nothing',
-    goal: { contender: 'a value', ratio: 0.97 },
+    baseline: 'no mark',
+    goal: { contender: 'a mark', ratio: 0.97 },
     staysWarm: true,
-    contenders: [contender('nothing'), contender('a value', { sent: true })],
+    contenders: [contender('no mark', { storeResult: false }), contender('a mark')],
   }
 }
 

@@ -82,8 +82,11 @@ function textOf(holder: string, ofHome: LettersOfHome<Sample>, isHomeHere: boole
   const retry = (ids: string[], flags: string[]) =>
     commandLine('retry', homeUrl, [home, ...ids], ['--from', holder, ...fromUrl, ...flags])
   const nextOf = (): string => {
+    const purgeAll = commandLine('dead', url, [home], ['--from', holder, ...flagsOfChoice(options), '--purge'])
     if (options.purge && sample && !areRows)
-      return `Next: delete ${shellWord(sample.id)}${letters.count > 1 ? ' alone' : ''}: ${sample.purge}`
+      return id === undefined
+        ? `Next: delete them: ${purgeAll}`
+        : `Next: delete ${shellWord(sample.id)}: ${sample.purge}`
     if (areRows) return `Next: look at the rows: ${commandLine('peek', url, [holder], flagsOf({ key }))}`
     if (id !== undefined) return `Next: send it back, also with a new --payload: ${retry([id], [])}`
     const look = commandLine('dead', url, [holder], flagsOf({ id: sample?.id }))

@@ -57,6 +57,30 @@ it('dead --purge offers the line that deletes a routed letter, and not the way b
   expect(await messagesOf(refused)).toMatchObject([{ key: 'c0' }, { key: 'c2' }])
 })
 
+it.each([
+  ['', 3],
+  [' --contains zip', 2],
+  [' --key c2', 1],
+])(
+  'dead --purge%s offers the line that deletes those routed letters, also of a removed queue',
+  async (flags, count) => {
+    const { command, orders, refused } = await setUp()
+    await refused.enqueue('no letter')
+    await orders.remove({ force: true })
+    const { out } = await paste((await command(`dead refused --purge --yes${flags}`)).out, '--yes')
+    expect(out).toMatch(`${count} purged.`)
+    expect(await refused.size()).toBe(4 - count)
+  },
+)
+
+it('dead --from deletes nothing without --purge, without a yes, or for another home', async () => {
+  const { command, refused } = await setUp()
+  for (const line of ['orders --from refused --yes', 'orders --from refused --purge'])
+    expect((await command(`dead ${line}`)).code).toBe(1)
+  expect((await command('dead other --from refused --purge --yes')).out).toMatch(/^0 purged/)
+  expect(await refused.size()).toBe(3)
+})
+
 it.each(['requeue', 'purge'])('dead --id --%s exits with 1 for a routed letter, which stays', async (verb) => {
   const { command, refused } = await setUp()
   const answer = await command(`dead orders --id order-1 --${verb} --yes`)

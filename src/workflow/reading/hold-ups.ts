@@ -43,6 +43,11 @@ export function heldByOf(trouble: StepTrouble): HeldBy | undefined {
   return looksLikeBug(trouble.error) ? 'bug' : 'outage'
 }
 
+/** A queue alone means each hold-up in it. */
+export function withHeldBy<Filter extends RunFilter>(filter: Filter): Filter {
+  return filter.heldIn === undefined ? filter : { ...filter, heldBy: filter.heldBy ?? 'any' }
+}
+
 export function fitsHoldUp(trouble: StepTrouble, { heldBy, heldIn = trouble.queue }: RunFilter): boolean {
   const by = heldByOf(trouble)
   return by !== undefined && (heldBy === 'any' || heldBy === by) && trouble.queue === heldIn

@@ -83,6 +83,22 @@ it('two queues without a worker give two findings, each with its own runs, and o
     const findings = await diagnoseWorkflow(world.backend, flow.name)
     expect(await Promise.all(findings.map(({ runs }) => idsOf(runs)))).toEqual(['r3,r0', 'r4,r1', 'r5,r2'])
     expect(await idsOf({ heldBy: 'any' })).toBe('r4,r3,r1,r0')
+    const { heldIn } = findings[0].runs
+    expect(await idsOf({ heldIn })).toBe('r3,r0')
+    expect(await idsOnDashboard(world.backend, flow.name, { heldIn })).toEqual(['r3', 'r0'])
+  }))
+
+it('a task whose last calls have all failed is not healthy, although it keeps no dead letter', () =>
+  on(memoryBackend(), async (world) => {
+    const task = world.task(undefined, { maxDeliveries: 5, onWarning() {} })
+    void task.runWorker(({ payload }) => payload.total, { ...world.quiet, handleSignals: false })
+    const flow = world.flow((run, order) => run.step('bill', task, order))
+    await flow.start(null).then(() => pass(5 * MINUTE))
+    expect(await task.diagnose()).toMatchObject([
+      { code: 'failing', severity: 'note', sentence: expect.stringMatching(/last 5 attempts.*TypeError/) },
+    ])
+    await flow.start({ total: 1 }).then(() => pass(MINUTE))
+    expect(await task.diagnose()).toEqual([])
   }))
 
 it('the list of the runs that have failed lately leaves out older ones', () =>

@@ -3,6 +3,7 @@ import { batch, consume, pipe, Queue } from 'millrace'
 import { messageEvents } from 'millrace/http'
 import { memoryBackend } from 'millrace/memory'
 import { describe, expect, it } from 'vitest'
+import { adviseOnMessage } from '../../src/diagnosis/advice.ts'
 import { startStores } from '../support/releases/stores/stores.ts'
 import { ignoreStalls } from '../support/steady-clock.ts'
 import { inVirtualTime, range } from '../support/workflow/world.ts'
@@ -33,6 +34,14 @@ it.each(['redis', 'sqlite', 'postgres', 'etcd'] as const)(
     expect(await queue.get('0')).toMatchObject(UNSTORED)
   },
 )
+
+it('why and the dashboard name the option too', async () => {
+  const backend = memoryBackend()
+  await using queue = new Queue('jobs', { backend })
+  await queue.enqueue(1, { id: 'a' })
+  await consume(queue.source({ until: 'empty' }), () => 'secret')
+  expect((await adviseOnMessage(backend, 'jobs', 'a')).advice.notes).toEqual([UNSTORED.resultError])
+})
 
 describe('no mark reaches', () => {
   it('a worker that has turned storeResult off', async () => {

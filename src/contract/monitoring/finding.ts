@@ -27,6 +27,7 @@ export type FindingCode =
    * Or messages wait for retries. Severity: warning if most of the latest 32 messages have failed, or three in a row. Warning too if
    * at least ten have failed three times, and they are more than the successes of a minute. Note if fewer have, or if the latest message has
    * met a bug. Alarm if nearly all calls fail. A first or second failure beside successes is no finding.
+   * Note too if the last three calls have failed, and their messages have left the queue.
    *
    * Or `outlastOutages` lets messages wait, and no call succeeds. Severity: warning, or alarm when the outage has stalled the queue for 5
    * min. The backlog, the cooldown and the old claims that the outage causes get no findings of their own.

@@ -17,7 +17,7 @@ it('status, why, runs and timeline name an outage, and then the pause', async ()
   await until('all wait', async () => (await all(order.list({ outage: true }))).length === 60)
   const out = async (verb: string, ...words: string[]) => (await millrace(verb, url, ...words)).out
   expect(await out('status', '--workflows')).toMatch(
-    /60 runs wait out an outage. Step "save" of run "o\d+" .*: Outage: no \\u001bdatabase\n.*millrace resume \S+ order --keep-pause\n$/,
+    /60 runs wait out an outage. Step "save" of run "o\d+" .*: Outage: no \\u001bdatabase\n +List: .* --held-by outage .*\n.*millrace resume \S+ order --keep-pause\n$/,
   )
   expect(await out('why', 'order', 'o1')).toMatch(/Step save has waited out an outage .*\n.*no \\u001bdatabase/)
   expect(await out('runs', '--outage')).toMatch(/o59 +running .*outage in save: Outage/)

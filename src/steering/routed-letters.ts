@@ -15,7 +15,7 @@ import { type Choice, type ErrorFilter, fitsChoice, fitsError, isLeftOut } from 
 import { exists, onDriver } from '../diagnosis/open.ts'
 import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { changeLetters } from '../queue/dead-scan.ts'
-import { type RoutedLetter, routedLetterOf } from '../queue/routed-letters.ts'
+import { lettersIn, type RoutedLetter, routedLetterOf } from '../queue/routed-letters.ts'
 import type { Queue } from '../queue.ts'
 import type { LetterSelection } from './dead-steps.ts'
 import { Scan, type Stored } from './scan.ts'
@@ -142,6 +142,26 @@ export async function stepThroughRouted(
 export async function remakeHome(backend: Backend, home: string, codec: string): Promise<void> {
   if (isReserved(home) || (await exists(backend, home))) return
   await onDriver(backend, home, (driver) => driver.settings({ codec }))
+}
+
+/** Counts the chosen letters of `home`. `purge` then deletes exactly these, and resolves to how many it has reached. */
+export async function chooseForPurge(
+  home: string,
+  holder: OpenQueue<unknown>,
+  choice: Choice,
+): Promise<{ chosen: number; purge(): Promise<number> }> {
+  const isChosen = ({ id, key, origin }: RoutedLetter): boolean =>
+    origin.part === undefined && [id, origin.id].some((id) => fitsChoice({ id, key, reason: origin.reason }, choice))
+  const pages = await Array.fromAsync(lettersIn(holder, home, { withoutPayloads: true }), (page) =>
+    page.filter(isChosen),
+  )
+  async function purge(): Promise<number> {
+    let purged = 0
+    for (const page of pages)
+      purged += (await Promise.all(page.map((letter) => purgeLetter(holder, letter)))).filter(Boolean).length
+    return purged
+  }
+  return { chosen: pages.flat().length, purge }
 }
 
 /** Leaves a row, as the count does, and a letter on which a handler works. */

@@ -73,7 +73,8 @@ it('passes are-the-types-wrong', async () => {
 it('has no any in a declaration', () => {
   const dist = join(bare.folder, 'node_modules/millrace/dist')
   const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => /\.d\.c?ts$/.test(file))
-  const codeOf = (file: string) => readFileSync(join(dist, file), 'utf8').replaceAll(/\/\*.*?\*\/|"[^"\n]*"/gs, '')
+  const codeOf = (file: string) =>
+    readFileSync(join(dist, file), 'utf8').replaceAll(/\/\*.*?\*\/|"[^"\n]*"|'[^'\n]*'/gs, '')
   expect(files).toContain('index.d.ts')
   expect(files.filter((file) => /\bany\b/.test(codeOf(file)))).toEqual([])
 })

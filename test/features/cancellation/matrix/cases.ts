@@ -2,6 +2,7 @@
 import * as m from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import * as rx from 'rxjs'
+import { TICK_MS as AGE_MS } from '../../../../src/engine/letters/copy-id.ts'
 import { pass, stopwatch } from '../../../support/fake-clock.ts'
 import { Code, type Form, TICK_MS } from './code.ts'
 import type { Place, Tools } from './places.ts'
@@ -110,7 +111,8 @@ function exactly(at: number): [number, number] {
 
 /** Plays one case on the fake clock, and returns its faults. */
 export async function play(place: Place, form: Form, state: State, cancel: Cancel): Promise<string[]> {
-  const now = stopwatch()
+  const elapsed = stopwatch()
+  const now = () => elapsed() - AGE_MS
   const code = new Code(now, async (delivery) => {
     // A message that goes back must not come again.
     await observer.pause()
@@ -123,6 +125,8 @@ export async function play(place: Place, form: Form, state: State, cancel: Cance
   const [observer, other] = [new m.Queue('jobs', options), new m.Queue('other', options)]
   Object.assign(tools, { queue, other })
   await queue.enqueue('job')
+  // The forward of a part would otherwise wait until the millisecond of the enqueue is over.
+  await pass(AGE_MS)
 
   const { sinking, act } = start(place, state, cancel, tools)
   let endedAt: number | undefined

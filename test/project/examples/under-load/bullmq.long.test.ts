@@ -202,6 +202,11 @@ runAsServices(server, {
     enqueueWith(page.options("ifExists: 'keepOpen'")),
     expectStates('done', 'dead'),
   ),
+  'a job that may replace a waiting one keeps its outcome': withOptions(
+    { worker: page.options('retry: { attempts, delayMs: 1 }') },
+    enqueueWith(page.options("ifExists: 'replace'")),
+    expectStates('done', 'dead'),
+  ),
   'a queue that keeps ended jobs for a minute tells their outcomes': withOptions(
     {
       worker: page.options('retry: { attempts, delayMs: 1 }'),

@@ -22,7 +22,7 @@ it.each(['redis', 'postgres'])(
 
     for (let n = 0; n < COUNT; n += 1) await queue.enqueue(n, { key: 'k', runAt })
     let [next, misplaced] = [0, 0]
-    await consume(queue.source({ until: 'empty' }), ({ payload }) => (misplaced += Number(payload !== next++)), {
+    await consume(queue.source({ until: 'idle' }), ({ payload }) => (misplaced += Number(payload !== next++)), {
       concurrency: 4,
     })
     expect({ next, misplaced }).toEqual({ next: COUNT, misplaced: 0 })

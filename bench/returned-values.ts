@@ -1,4 +1,4 @@
-// What it costs that an outcome names `storeResult`: a handler that returns a value, against the same with `storeResult: false`.
+// Measures the mark of an unstored result: a handler that returns a value, against the same with `storeResult: false`.
 // Words choose scenarios: `memory`, `SQLite`, `Redis` or `PostgreSQL`.
 import { type Backend, consume, Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'

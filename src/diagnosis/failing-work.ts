@@ -10,9 +10,9 @@ import { FEW, MANY } from './rules/facts.ts'
 
 /** Counts messages, or the steps of runs. */
 export interface FailingWork {
-  /** Those that have failed, and will be tried again. */
+  /** How many messages or steps have failed, and will be tried again. */
   readonly waiting: number
-  /** Those of them that have failed `FEW` times. */
+  /** How many of the waiting ones have failed at least `FEW` times. */
   readonly persistent: number
   readonly latest: LatestWork
   readonly successesPerMinute: number

@@ -125,8 +125,9 @@ describe('a stored message whose id looks like that of a step', () => {
   it('is acked without a report, and makes no workflow', () =>
     inVirtualTime(async ({ backend }) => {
       const queue = await stored(backend)
-      await consume(once(queue), () => {})
-      expect(await queue.outcome(ids[1] as string)).toEqual(done(undefined))
+      await consume(once(queue), () => 'result')
+      const resultError = expect.stringContaining('storeResult')
+      expect(await queue.outcome(ids[1] as string)).toEqual({ ...done(undefined), resultError })
       expect([(await queue.stats()).ackedTotal, await backend.queues()]).toEqual([2, ['plain']])
     }))
 

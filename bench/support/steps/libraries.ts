@@ -8,7 +8,7 @@ import { requirePeer } from '../peers.ts'
 import { openBuild } from '../release/open-build.ts'
 
 export const STEPS = ['first', 'second', 'third']
-/** That of a workflow's worker by default. */
+/** The default concurrency of a workflow's worker. */
 const CONCURRENCY = 16
 const IDLE_POLL_MS = 10
 

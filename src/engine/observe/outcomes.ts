@@ -8,7 +8,7 @@ import { describeReason } from './causes/describe.ts'
 
 /** The quickest of this many calls varies little, even if single calls vary a lot. */
 const SAMPLE = 16
-/** So many of the latest messages or runs show whether most work fails. A number has a bit for each. */
+/** The diagnosis judges failing work by this many of the latest messages or runs. One 32-bit integer holds a bit for each. */
 export const LATEST = 32
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200

@@ -115,13 +115,13 @@ describe.each([
 
   it('a stop works until its deadline, and then counts the rest', () =>
     inVirtualTime(async (helpers) => {
-      const { queue, seen, warnings, job, now } = await backlogOf(helpers, 500, 3_000)
+      const { queue, seen, warnings, job, now } = await backlogOf(helpers, 2_000, 3_000)
       const options = { signal: stopAt(1_000), handleSignals: false }
       await runWorker(pipe(queue.source({ autoAck: true }), operatorOf(job)), options)
 
       expect(now()).toBe(8_000)
       expect(seen).toEqual({ began: 12, done: 8, abortedAt: [8_000, 8_000, 8_000, 8_000] })
-      expect(dropped(warnings)).toEqual(['488'])
+      expect(dropped(warnings)).toEqual(['1988'])
       expect(warnings).toContainEqual(expect.stringMatching(/autoAck has acked \d+ messages ahead/))
     }))
 

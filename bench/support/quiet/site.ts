@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Backend } from 'millrace'
 import type { Meter } from '../../../test/support/servers/meters.ts'
+import { until } from '../../../test/support/wait.ts'
 import { type Group, Scene } from './scene.ts'
 
 /** Runs the cases of a group on two backends behind one meter, and keeps their bill. */
@@ -50,10 +51,8 @@ export class Site {
       const where = `${this.group.title}, with ${reason}`
       assert.deepEqual(scene.errors, [], `${where}: a worker has ended`)
       assert(!scene.seen.includes('last'), `${where}: a worker has not waited`)
-      assert(
-        this.#meter?.requests.some((text) => text.includes(scene.name)),
-        `${where}: the meter has seen no request`,
-      )
+      const { requests } = this.#meter as Meter
+      await until(`the meter has seen ${where}`, () => requests.some((text) => text.includes(scene.name)))
       await scene.endWait()
     }
   }

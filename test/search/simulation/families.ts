@@ -2,33 +2,33 @@ import { expect, it } from 'vitest'
 import { scaled } from '../../support/scale.ts'
 import { search } from './simulator.ts'
 
-/** Each family of seeds, with its flag, the seeds of one round, and what a round must have played at least. */
+/** Each family of seeds, with its flag, its number of seeds, and what those must have played at least. */
 const FAMILIES = [
-  { family: 'queues', flag: '', seeds: 100, least: { claims: 100, faults: 100 } },
-  { family: 'programs', flag: '--programs ', seeds: 100, least: { effects: 100, faults: 100 } },
-  { family: 'turns', flag: '--turns ', seeds: 20, least: { effects: 20, faults: 20 } },
+  { family: 'queues', flag: '', seeds: 300, least: { claims: 300, faults: 300 } },
+  { family: 'programs', flag: '--programs ', seeds: 300, least: { effects: 300, faults: 300 } },
+  { family: 'turns', flag: '--turns ', seeds: 60, least: { effects: 60, faults: 60 } },
   {
     family: 'pipelines',
     flag: '--pipelines ',
-    seeds: 100,
+    seeds: 300,
     least: {
-      calls: 100,
-      faults: 50,
-      'pipelines whose reports had to name a clear bottleneck': 4,
-      'parts that a later delivery had to skip': 6,
-      'rows set aside': 6,
+      calls: 300,
+      faults: 150,
+      'pipelines whose reports had to name a clear bottleneck': 15,
+      'parts that a later delivery had to skip': 20,
+      'rows set aside': 20,
     },
   },
-  { family: 'services', flag: '--services ', seeds: 35, least: { calls: 35, faults: 17 } },
-  { family: 'isolation', flag: '--isolation ', seeds: 35, least: { faults: 35 } },
+  { family: 'services', flag: '--services ', seeds: 105, least: { calls: 105, faults: 52 } },
+  { family: 'isolation', flag: '--isolation ', seeds: 105, least: { faults: 105 } },
 ] as const
 
-/** The long tests play the first round of seeds, and the release check the next two. */
-export function testRound(round: number): void {
-  it.each(FAMILIES)(`in round ${round + 1}, $seeds seeds of $family break no rule`, async (row) => {
-    const seeds = scaled(row.seeds)
-    const { broken, counts } = await search({ from: 1 + round * seeds, seeds, family: row.family })
-    expect(broken, `npm run simulate -- ${row.flag}--seed N shows a seed`).toEqual({})
-    for (const [name, least] of Object.entries(row.least)) expect(counts[name], name).toBeGreaterThan(least)
+/** The long tests play the first third of each family's seeds, and the release check plays all. */
+export function testFamilies(share: number): void {
+  const rows = FAMILIES.map((row) => ({ ...row, seeds: scaled(Math.round(share * row.seeds)) }))
+  it.each(rows)('the first $seeds seeds of $family break no rule', async ({ family, flag, seeds, least }) => {
+    const { broken, counts } = await search({ from: 1, seeds, family })
+    expect(broken, `npm run simulate -- ${flag}--seed N shows a seed`).toEqual({})
+    for (const [name, count] of Object.entries(least)) expect(counts[name], name).toBeGreaterThan(share * count)
   })
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { testRound } from './families.ts'
+import { testFamilies } from './families.ts'
 import { OUTAGE_FAULTS } from './outages/planted-faults.ts'
 import { record, replay } from './simulator.ts'
 
-testRound(0)
+testFamilies(1 / 3)
 
 it('the record of an outage stays the same from run to run, and changes with a wait', async () => {
   const order = { seeds: [1, 2, 4], family: 'outages', isBaseline: false } as const

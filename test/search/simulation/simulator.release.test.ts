@@ -1,4 +1,3 @@
-import { testRound } from './families.ts'
+import { testFamilies } from './families.ts'
 
-testRound(1)
-testRound(2)
+testFamilies(1)

@@ -1,12 +1,5 @@
 /** One case of the bench: a producer and two workers, which have a reason to wait. */
-import {
-  type Backend,
-  BackendUnavailableError,
-  Queue,
-  type QueueOptions,
-  RetryAfter,
-  SettlementUnknownError,
-} from 'millrace'
+import { type Backend, BackendUnavailableError, Queue, type QueueOptions, RetryAfter } from 'millrace'
 import { gate, until } from '../../../test/support/wait.ts'
 
 export const HOUR_MS = 3_600_000
@@ -24,9 +17,9 @@ export interface Group {
   readonly lacksEtcd?: boolean | undefined
 }
 
-/** On a slow host, a settlement or another call with a short time limit may end before the store has answered. */
+/** On a slow host, a call with a short time limit may end before the store has answered. */
 export function unlessLate(error: unknown): undefined {
-  if (!(error instanceof BackendUnavailableError || error instanceof SettlementUnknownError)) throw error
+  if (!(error instanceof BackendUnavailableError)) throw error
 }
 
 export class Scene {

@@ -191,12 +191,10 @@ function toolsOf(scene: Scene, backend: m.Backend, queue: m.Queue<string>): Tool
   const { name, signal, work } = scene
   const handler = ({ payload }: Delivery) => work(payload)
   const settle = (delivery: Delivery) =>
-    handler(delivery)
-      .then(
-        () => delivery.ack(),
-        () => delivery.requeue({ delayMs: HOUR_MS }),
-      )
-      .catch(unlessLate)
+    handler(delivery).then(
+      () => delivery.ack(),
+      () => delivery.requeue({ delayMs: HOUR_MS }),
+    )
   return { name, signal, work, backend, queue, other: scene.queue(backend, {}, '-other'), handler, settle }
 }
 

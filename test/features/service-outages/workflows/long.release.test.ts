@@ -5,8 +5,7 @@ import { expectOrdersToOutlast } from './orders.real-time.ts'
 import { HOUR, MINUTE } from './shop.ts'
 
 const program = await bundled(new URL('children/backlog.ts', import.meta.url))
-/** Only ends a test that hangs. The backlogs compute for about seven minutes, and share their core with other files. */
-const LONG = { timeout: HOUR }
+const LONG = { timeout: 20 * MINUTE }
 
 function playBacklog(runs: number) {
   type Result = Record<'done' | 'workerBytes' | 'callsPerRun' | 'lateMin', number>

@@ -62,6 +62,14 @@ it('quotes the result, unless it must hide payloads', async () => {
   expect((await adviseOnRun(backend, 'order', 'a', { hidesPayloads: true })).advice.reason).not.toContain('secret')
 })
 
+it('says only once that a run was cancelled', async () => {
+  const backend = memoryBackend()
+  const { order } = shop(backend)
+  await order.start('wait', { id: 'a' })
+  await order.cancel('a').then(() => order.outcome('a'))
+  expect((await adviseOnRun(backend, 'order', 'a')).advice.reason).toBe('was cancelled 0 s ago.')
+})
+
 it('has no status for an unknown run, and creates no workflow', async () => {
   const backend = memoryBackend()
   expect(await adviseOnRun(backend, 'order', 'a')).toMatchObject({ status: undefined, waits: [] })

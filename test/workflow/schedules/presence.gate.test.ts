@@ -76,7 +76,7 @@ describe('a healthy service gets no warning and no finding', () => {
     old.send()
     await pass(1_000)
     await old.stop()
-    // A worker of 0.18.0 acks the record when it is due, and stores none.
+    // A store that 0.18.0 has left contains no pulse.
     await onDriver(backend, '@schedules/shop', (driver) => driver.cancel('worker/', { session: 's', seq: 1, floor: 1 }))
     await pass(5 * MINUTE)
     expect([app.warnings, await lacksWorker(backend)]).toEqual([[], false])

@@ -1,4 +1,4 @@
-/** Workers with `attempts` and `forMs` share a queue with those of the last release, which keeps their marks without reading them. */
+/** Workers with `attempts` and `forMs` share a queue with those of the last release. */
 import * as today from 'millrace'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { upTo } from '../../../support/pipelines.ts'
@@ -58,7 +58,7 @@ describe.each(KINDS)('beside the last release on %s', (kind) => {
     if (limits.attempts) expect(dead).toBe(10)
   })
 
-  it('the mark outlasts a failure in that release, but counts no more once that has requeued its dead letter', async () => {
+  it('a retry mark survives a failure in that release, and ends when that release requeues the dead letter', async () => {
     const [queue, old] = share()
     const retry = { attempts: 3, forMs: HOUR_MS, delayMs: HOUR_MS / 4 }
     const fail = () => Promise.reject(new TypeError('no template'))

@@ -19,6 +19,7 @@ import {
   WITH_RATES_IN_SQL,
   WITH_RECEIPTS,
   WITH_RETRIER,
+  WITH_RETRY_MARKS,
   WITH_ROUNDS,
   WITH_SPLITS,
   WITH_TURNS,
@@ -196,6 +197,9 @@ const WRITERS: Record<string, (store: Store, kind: Kind) => Promise<void>> = {
   ),
   ...Object.fromEntries(
     WITH_DUE_RETRIES.map((release) => [`${release}-due-retries`, (store) => write(release, store, ['fillDueRetries'])]),
+  ),
+  ...Object.fromEntries(
+    WITH_RETRY_MARKS.map((release) => [`${release}-retry-marks`, (store) => write(release, store, ['fillRetryMarks'])]),
   ),
   'c82831e8-unindexed': writeUnindexed,
   leftovers: writeLeftovers,

@@ -15,6 +15,7 @@ import { testOverrides } from './overrides.ts'
 import { testPlans } from './plans.ts'
 import { testBounds, testHistory, testMessages, testRetrier } from './queues.ts'
 import { testRates } from './rates.ts'
+import { testRetryMarks } from './retry-marks.ts'
 import { testTurns } from './turns.ts'
 import { testRound } from './urgent-keys.ts'
 
@@ -44,6 +45,7 @@ const PARTS: readonly (readonly [name: string, test: Test, kinds: readonly Kind[
   ['overrides', testOverrides, ALL_KINDS, versions.WITH_OVERRIDES],
   ['deadlines', testDeadlines, ALL_KINDS, versions.WITH_DEADLINES],
   ['due retries', testDueRetries, ALL_KINDS, versions.WITH_DUE_RETRIES],
+  ['retry marks and bounded maps', testRetryMarks, ALL_KINDS, versions.WITH_RETRY_MARKS],
 ]
 
 interface Row {

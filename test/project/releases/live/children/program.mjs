@@ -17,6 +17,7 @@ import { fillMarks } from './fill-marks.js'
 import { fillOutages } from './fill-outages.js'
 import { fillOverrides } from './fill-overrides.js'
 import { fillPlans, fillRunOutages } from './fill-plans.js'
+import { fillBoundedMaps, fillRetryMarks } from './fill-retry-marks.js'
 import { fillShop, until } from './fill-shop.js'
 import { fillTurns } from './fill-turns.js'
 import { importFile } from './imports.js'
@@ -222,6 +223,11 @@ const tasks = {
       await fillCancels(millrace, await load('workflow/index.js'), connect(), client)
     }
     await fillDueRetries(millrace, backend)
+  },
+
+  async fillRetryMarks() {
+    if (kind !== 'etcd') await fillBoundedMaps(millrace, await load('workflow/index.js'), backend)
+    await fillRetryMarks(millrace, backend)
   },
 
   /** Lists a key, which builds an index on Redis. */

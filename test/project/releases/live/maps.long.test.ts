@@ -1,4 +1,4 @@
-/** A worker of the last release knows no `concurrency` of a map, and gives a step no key. It shares such maps with today's all the same. */
+/** A worker of the last release shares bounded maps with today's workers. */
 import * as today from 'millrace/workflow'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startStores, WORKFLOW_KINDS } from '../../../support/releases/stores/stores.ts'
@@ -58,7 +58,7 @@ describe.each(WORKFLOW_KINDS)('on %s', (kind) => {
     await now.imports.start(null, { id: 'r', key: 'anna' })
     await save(now.rows, 2)
     await until('two more are sent', async () => (await now.rows.size()) === 3).then(stop)
-    const stopOld = before.deploy()
+    const stopOld = before.deploy({ concurrency: 3 })
     expect(new Set(await save(now.rows, ROWS.length - 2))).toEqual(new Set(['anna']))
     await expectEachOnce(now).finally(stopOld)
   })
@@ -68,8 +68,9 @@ describe.each(WORKFLOW_KINDS)('on %s', (kind) => {
     const stop = now.deploy({ concurrency: 3 })
     await now.imports.start(null, { id: 'r' })
     await until('the first are sent', async () => (await now.rows.size()) === 3).then(stop)
-    const stopOld = before.deploy()
-    await until('all are sent', async () => (await now.rows.size()) === ROWS.length).then(stopOld)
+    const stopOld = before.deploy({ concurrency: 3 })
+    await save(now.rows, 2)
+    await until('two more are sent', async () => (await now.rows.size()) === 3).then(stopOld)
     await now.imports.cancel('r')
     const stopAgain = now.deploy({ concurrency: 3 })
     expect((await now.imports.outcome('r').finally(stopAgain)).state).toBe('cancelled')
@@ -82,7 +83,7 @@ describe.each(WORKFLOW_KINDS)('on %s', (kind) => {
     await before.imports.start(null, { id: 'r', key: 'anna' })
     await until('the first are sent', async () => (await now.rows.size()) > 0).then(stopOld)
     const stop = now.deploy({ concurrency: 3 })
-    expect(new Set(await save(now.rows, ROWS.length))).toEqual(new Set([undefined]))
+    expect(new Set(await save(now.rows, ROWS.length))).toEqual(new Set(['anna']))
     await expectEachOnce(now).finally(stop)
   })
 })

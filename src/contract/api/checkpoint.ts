@@ -34,8 +34,8 @@ export function isCheckpoint(item: unknown): item is Checkpoint {
  * the checkpoint are done, the split of the next delivery gets `cursor`, and must continue with the item that followed the checkpoint.
  * If another item comes, the process warns. A requeued dead letter then starts from the beginning, because its file may have been edited.
  *
- * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint. A split without `resumable` ignores its
- * checkpoints.
+ * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint. A split without `resumable` stores no
+ * checkpoint. The step after `mapParts` receives the last checkpoint as `payload.cursor`, with or without `resumable`.
  *
  * @example
  * ```ts

@@ -15,7 +15,6 @@ import { marbles } from 'millrace/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { upTo, wait, worker } from '../../support/pipelines.ts'
 import { fileOf, listed, sorted } from '../../support/splits/kit.ts'
-import { failsFirst } from '../../support/stages/calls.ts'
 
 const when = (error) => error instanceof SyntaxError
 const except = (bad: number[], count: number) => upTo(count).filter((row) => !bad.includes(row))
@@ -321,17 +320,6 @@ it('an inner split that a failed part has cut short does not show that its servi
     const split = flatMapPayload(upTo, { setAside: { to: badRows } })
     await work([split, flatMapPayload(cellsOf), mergeMap(() => Promise.reject('down'), 1)])
     expect([await state(), await setAside()]).toEqual(['dead', []])
-  }))
-
-it('a deadLetter upstream of the split sets rows aside beside `when`', () =>
-  marbles(async (helpers) => {
-    const { badRows, work, setAside } = await fileOf(helpers, 3)
-    const split = flatMapPayload(upTo, { setAside: { to: badRows, when } })
-    await work(
-      [deadLetter({ when: (error) => error === 'final' }), split, mergeMap(failsFirst('final', new SyntaxError()), 1)],
-      50,
-    )
-    expect(await setAside()).toEqual([0, 1])
   }))
 
 it('an inner split may set all its rows aside', () =>

@@ -3,6 +3,7 @@ import { closures } from './closures.ts'
 import { deploys } from './deploys.ts'
 import { errors } from './errors.ts'
 import { jobs } from './jobs.ts'
+import { keepOpen } from './keep-open.ts'
 import { operating } from './operating.ts'
 import { parents } from './parents.ts'
 import { retries } from './retries.ts'
@@ -28,5 +29,6 @@ export const CASES = Object.entries({
   ...turns,
   ...parents,
   ...again,
+  ...keepOpen,
   ...operating,
 })

@@ -32,6 +32,7 @@ const ROUNDING_MS = 1
 
 export class Requester<T> implements Member {
   readonly servesCalls = true
+  readonly isRequester = true
   readonly #queue: OpenQueue<T>
   readonly #watch: OutcomeWatch<T>
   /** One promise for each request, until the store has answered its cancel. */

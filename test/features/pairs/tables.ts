@@ -11,6 +11,7 @@ import { KEYS } from './keys.ts'
 import { MERGES } from './merges.ts'
 import { RATES } from './rates.ts'
 import { RETRY_LIMITS } from './retry-limits.ts'
+import { RXJS_BUFFERS } from './rxjs-buffers.ts'
 import { SCHEDULES } from './schedules.ts'
 import { SPLITS } from './splits.ts'
 import { STEPS } from './steps.ts'
@@ -33,6 +34,7 @@ export const TABLES = {
   merges: MERGES,
   rates: RATES,
   'retry-limits': RETRY_LIMITS,
+  'rxjs-buffers': RXJS_BUFFERS,
   schedules: SCHEDULES,
   splits: SPLITS,
   steps: STEPS,

@@ -77,6 +77,17 @@ export const HANDLERS = {
       `autoAck has acked ${count} messages ahead of the handler, because an RxJS operator takes all that it gets. ` +
       "A crash or a stop loses them. Put Millrace's mergeMap directly after the source, or ack only after the work.",
   },
+  /**
+   * Acked messages wait in RxJS's `concatMap` or `mergeMap`, and none of its calls has finished for a long time. So the worker no longer
+   * pauses for that operator.
+   */
+  'results-ahead': {
+    code: 'MILLRACE_ACKS_EARLY',
+    text: ({ pausedMs }: { pausedMs: number }) =>
+      `no call in an RxJS concatMap or mergeMap has finished for ${pausedMs / 1000} s, so the worker stops waiting for that operator. ` +
+      'It now acks messages whose results pile up in memory, and a crash or a shutdown loses those results. ' +
+      "Make the slow call the handler, with Millrace's concatMap or mergeMap, and do the earlier work in mapPayload.",
+  },
   /** A handler has settled its message, and has then run for the default `maxLeaseMs` without progress. Event: `given-up`. */
   'outlasts-lane': {
     code: 'MILLRACE_GIVEN_UP',

@@ -98,7 +98,10 @@ function wordsOf(held: Exclude<Held, { readonly kind: 'retry' | 'unreadable' }>)
     case 'paused':
       return { ...stuck, rest: `waits, because ${place} is paused.`, cure: `Resume ${place}.` }
     case 'quiet': {
-      const rest = `has been at work in ${place} for ${age(held.since)}, without progress.`
+      const wait = held.isBehind
+        ? `waits in ${place} behind calls that have been at work`
+        : `has been at work in ${place}`
+      const rest = `${wait} for ${age(held.since)}, without progress.`
       const cure = 'If its handler hangs, set a timeoutMs. If the work is just slow, report its progress.'
       return { ...stuck, severity: 'note', predicate: 'wait for a long call', rest, cure }
     }

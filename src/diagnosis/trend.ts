@@ -12,7 +12,7 @@ const MAX_GAP_MS = 300_000
 const MIN_SPAN_MS = 900
 
 /** How many messages have become ready, and how many the consumers have ended. */
-interface Traffic {
+export interface Traffic {
   readonly arrived: number
   readonly finished: number
 }

@@ -109,6 +109,22 @@ it('gives both rates of a queue that falls behind, and the lanes that would keep
     expect(await codes()).toEqual([])
   }))
 
+it.each([2, 6, 12, 18])('a queue catches up %i s after one burst, such as a map', (seconds) =>
+  scene({}, async ({ queue, send, work }) => {
+    work(2, () => frames(100))
+    void frames(SECOND).then(() => send(1_000))
+    expect(await watch(queue, 2 + seconds)).toMatchObject([{ code: 'catching-up' }])
+  }),
+)
+
+it.each([3, 15])('a queue falls behind between bursts that come each %i s, and outpace its workers', (seconds) =>
+  scene({}, async ({ queue, send, work }) => {
+    work(2, () => frames(100))
+    for (let at = 1; at < 60; at += seconds) void frames(at * SECOND).then(() => send(100 * seconds))
+    expect(await watch(queue, 54)).toMatchObject([{ code: 'falling-behind' }])
+  }),
+)
+
 it('says when a backlog will be gone', () =>
   scene({}, async ({ queue, send, work }) => {
     await send(3_020)

@@ -1,9 +1,12 @@
 /** Workers publish their reports, and the diagnosis reads them, in virtual time. */
 import {
+  batch,
   bulkhead,
   consume,
   drawReport,
   flatMapPayload,
+  mapBatch,
+  mapPayload,
   merge,
   mergeMap,
   oneAtATime,
@@ -63,6 +66,28 @@ describe('publishReports', () => {
         { workers: 1, steps: [{ name: 'jobs' }, { name: 'store', lanes: 2 }] },
       ])
       expect(reports).toHaveLength(4)
+    }))
+
+  it('names a stage without a name after its function, while onReport keeps the name of the operator', () =>
+    scene({}, async ({ queue, work, send, read }) => {
+      const enrich = () => frames(900)
+      const embed = (rows) => rows
+      const source = pipe(
+        queue.source(),
+        mapPayload(enrich, { concurrency: 1 }),
+        mapPayload(enrich, { concurrency: 8, name: 'score' }),
+        mapPayload(() => 1, { concurrency: 1 }),
+        batch({ size: 2, withinMs: 100 }),
+        mapBatch(embed, { concurrency: 1 }),
+      )
+      const reported = new Set<string>()
+      await send(50)
+      work({ source, onReport: ({ steps }) => reported.add(steps[1].name) })
+      await frames(11_000)
+      const [{ steps, bottleneck }] = await read()
+      expect(steps.map(({ name }) => name)).toEqual(['jobs', 'enrich', 'score', 'mapPayload', 'embed', 'save'])
+      expect(bottleneck.sentence).toContain('"enrich"')
+      expect([...reported]).toEqual(['mapPayload'])
     }))
 
   it.each([

@@ -1,9 +1,24 @@
 import { memoryBackend } from 'millrace/memory'
 import { marbles } from 'millrace/testing'
 import { describe, expect, it } from 'vitest'
+import { adviseOnMessage } from '../../src/diagnosis/advice.ts'
 import { refuseOrders, setRowAside } from '../support/diagnosis/routed.ts'
 
 const inVirtualTime = (body: () => Promise<void>) => () => marbles(body, { maxFrames: 60_000 })
+
+it(
+  'the advice does not call a purged routed letter cancelled, and warns of no handler',
+  inVirtualTime(async () => {
+    const backend = memoryBackend()
+    const { refused } = await refuseOrders(backend, ['no zip', 'no zip'])
+    const [{ id }] = await Array.fromAsync(refused.peek())
+    await refused.cancel(id)
+    expect(await adviseOnMessage(backend, 'refused', id)).toMatchObject({
+      isRemovedLetter: true,
+      advice: { reason: expect.stringMatching(/^was a dead letter, and was purged or sent back/), notes: [] },
+    })
+  }),
+)
 
 describe('the finding of a queue with routed letters', () => {
   it(

@@ -13,9 +13,9 @@ const MINUTE = 60_000
 const failWith = (error) => () => Promise.reject(error)
 const LATER = { retry: { baseMs: DAY, maxMs: DAY } }
 
-function serving({ task, quiet }, handler) {
+function serving({ task, quiet }, handler, concurrency = 8) {
   const queue = task(undefined, { maxDeliveries: 25, onWarning() {} })
-  if (handler) void queue.runWorker(handler, { ...quiet, ...LATER, concurrency: 8, handleSignals: false })
+  if (handler) void queue.runWorker(handler, { ...quiet, ...LATER, concurrency, handleSignals: false })
   return (run) => run.step('ship', queue, null)
 }
 
@@ -25,6 +25,7 @@ const TROUBLES = {
   'a task in an outage': (world) => serving(world, failWith(new Outage('no database'))),
   'a task that fails': (world) => serving(world, failWith(new Error('no stock'))),
   'a task that hangs': (world) => serving(world, () => wait(DAY)),
+  'a task whose only slot hangs': (world) => serving(world, () => wait(DAY), 1),
   'a paused task': async ({ task }) => {
     const queue = task()
     await queue.pause()
@@ -86,6 +87,25 @@ it('two queues without a worker give two findings, each with its own runs, and o
     const { heldIn } = findings[0].runs
     expect(await idsOf({ heldIn })).toBe('r3,r0')
     expect(await idsOnDashboard(world.backend, flow.name, { heldIn })).toEqual(['r3', 'r0'])
+  }))
+
+it('a workflow without a worker lists the runs that wait for one, and no run that only sleeps', () =>
+  on(memoryBackend(), async (world) => {
+    const flow = world.flow()
+    const stop = world.deploy(flow, (run, ms) => (ms ? run.sleep('nap', ms) : run.waitFor('approval')))
+    for (const [id, ms] of Object.entries({ asleep: DAY, due: 1_000, approved: 0, unapproved: 0 }))
+      await flow.start(ms, { id }).then(() => pass(1))
+    await stop()
+    await flow.send('approved', 'approval', true)
+    await flow.start(0, { id: 'new' })
+    await flow.start(0, { id: 'later', delayMs: DAY })
+    await flow.start(0, { id: 'tomorrow', runAt: Date.now() + DAY })
+    await pass(MINUTE)
+    const [{ code, runs }] = await diagnoseWorkflow(world.backend, flow.name)
+    expect(code).toBe('no-consumer')
+    const waiting = ['approved', 'due', 'new']
+    expect((await all(flow.list(runs))).map(({ id }) => id).sort()).toEqual(waiting)
+    expect((await idsOnDashboard(world.backend, flow.name, { heldBy: 'any' })).sort()).toEqual(waiting)
   }))
 
 it('a task whose last calls have all failed is not healthy, although it keeps no dead letter', () =>

@@ -109,6 +109,35 @@ it('notes handlers that hang, unless they report progress', () =>
     expect(await slow.findings()).toEqual([])
   }))
 
+describe('runs behind handlers that hang', () => {
+  async function heldAfterTwoMinutes(world, concurrency: number, handler, settings = {}) {
+    const task = world.task(undefined, settings)
+    void task.work(handler, { ...world.quiet, concurrency })
+    const flow = world.flow((run, n) => run.step('ship', task, n), { checkMs: 60_000 })
+    for (const n of range(40)) await flow.start(n)
+    await pass(120_000)
+    return (await all(flow.list({ heldBy: 'long-call' }))).length
+  }
+
+  it.each([
+    ['30 slots', 30, {}],
+    ['a maxClaimed', 8, { limits: { maxClaimed: 2 } }],
+  ])('are all held up if those handlers fill %s', (_, concurrency, settings) =>
+    on(memoryBackend(), async (world) => {
+      expect(await heldAfterTwoMinutes(world, concurrency, () => wait(DAY), settings)).toBe(40)
+    }),
+  )
+
+  it.each([
+    ['another slot still works', ({ payload }) => wait(payload === 0 ? DAY : 20_000), {}],
+    ['they wait for a rate', () => wait(DAY), { rate: { limit: 1, perMs: DAY } }],
+  ])('are not held up if %s', (_, handler, settings) =>
+    on(memoryBackend(), async (world) => {
+      expect(await heldAfterTwoMinutes(world, 2, handler, settings)).toBe(1)
+    }),
+  )
+})
+
 describe('closures', () => {
   async function running(world, work, runs = 5) {
     const flow = world.flow()
@@ -207,6 +236,15 @@ describe('a diagnosis says what it has not read:', () => {
     expect(await queue.diagnose()).toMatchObject([{ code: 'unchecked', isOfStore: true }])
   })
 })
+
+it('a group of failed child runs names the parent of its newest one, because only a parent can be retried', () =>
+  on(memoryBackend(), async ({ backend, flow }) => {
+    const pack = flow(() => Promise.reject(new Error('no box')))
+    const order = flow((run) => run.step('pack', pack, null))
+    for (const id of ['a', 'b']) await order.start(null, { id }).then(() => order.outcome(id).then(() => pass(1)))
+    const { groups } = await onRuns(backend, pack.name, (reader) => groupFailedRuns(reader, { show: String }))
+    expect(groups).toMatchObject([{ count: 2, retryable: 0, parent: { workflow: order.name, id: 'b' } }])
+  }))
 
 it('failed runs form one group whatever their steps are called, and the error of one step still chooses its runs', () =>
   on(memoryBackend(), async ({ backend, flow }) => {

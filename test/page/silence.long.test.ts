@@ -157,7 +157,7 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await tab.go(`queues/refused/messages/${id}`)
     await tab.press('Purge')
     await tab.confirm('Purge dead letter')
-    await tab.sees('This message was cancelled')
+    await tab.sees('This message was a dead letter, and was purged or sent back')
     expect(await tab.text()).not.toContain('may still be running')
   })
 

@@ -6,6 +6,7 @@ import type { QueueSummary } from '../../src/http/dashboard/answers.ts'
 import { keyIn, links, parseAddress } from '../../src/page/text/address.ts'
 import { dateAndTime, exactDuration, relative, size } from '../../src/page/text/format.ts'
 import { layOut } from '../../src/page/text/json.ts'
+import { labelOfRun } from '../../src/page/text/labels.ts'
 import { asShown } from '../../src/page/text/letters.ts'
 import { queueTitle } from '../../src/page/text/names.ts'
 import { shareOf } from '../../src/page/text/progress.ts'
@@ -17,6 +18,14 @@ import { latestRate } from '../../src/page/views/queue/rates.ts'
 import { stagesOf } from '../../src/page/views/workflows/stages.ts'
 
 const SEEDED = { seed: 1, numRuns: 200 }
+
+it.each([
+  ['Not started', {}],
+  ['Queued', { queued: { reason: 'turn' } }],
+  ['Running', { startedAt: 0 }],
+])('an open run reads "%s" with %j', (text, fields) => {
+  expect(labelOfRun({ state: 'running', ...fields } as never)[0]).toBe(text)
+})
 
 describe('an address', () => {
   it('gives back any name, id and filter, after a browser has parsed it', async () => {

@@ -8,7 +8,10 @@ export type FindingCode =
    * Or no worker sends the schedules of a `Schedules`. Severity: warning.
    */
   | 'no-consumer'
-  /** Messages arrive faster than they finish. Severity: note, then warning after a wait of 10 s, and alarm after 5 min. */
+  /**
+   * Messages arrive faster than they finish. One burst into an idle queue, such as a map, does not count once it has ended.
+   * Severity: note, then warning after a wait of 10 s, and alarm after 5 min.
+   */
   | 'falling-behind'
   /** The queue has a backlog that shrinks. Severity: note. */
   | 'catching-up'

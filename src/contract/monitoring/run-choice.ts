@@ -3,10 +3,11 @@
 /**
  * What an open run waits for.
  *
- * - `'no-worker'`, `'pause'`: the queue or the child workflow of a step has no worker, or is paused.
+ * - `'no-worker'`: the queue or the child workflow of a step has no worker. Or the run is ready to go on, and its own workflow has no worker.
+ * - `'pause'`: the queue or the child workflow of a step is paused.
  * - `'retry'`, `'outage'`, `'bug'`: a step has failed, and waits for its next attempt, for a service, or for a fix.
  * - `'blocked-child'`: a child run is blocked.
- * - `'long-call'`: the message of a step has been at work for minutes, without progress.
+ * - `'long-call'`: the message of a step has been at work for minutes, without progress. Or it is ready, and waits behind such messages.
  * - `'any'`: one of the above.
  * - `'value'`: only a `send` or a `post` lets it continue.
  * - `'turn'`: it is queued, and its delay is over.

@@ -38,6 +38,15 @@ export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, fr
   }
 }
 
+/** Advises on a letter that has left its holder. A purge and a send-back may both cancel the letter, so the store cannot say which it was. */
+export function adviseOnRemovedLetter(at: number): Advice {
+  return {
+    reason: `was a dead letter, and was purged or sent back ${ago(at)}.`,
+    notes: [],
+    remedy: { text: 'Nothing is left to do.' },
+  }
+}
+
 /** Advises on a message whose letter the holder `from` no longer has. */
 export function adviseOnGoneLetter(reason: string, from: string, at: number): Advice {
   return {

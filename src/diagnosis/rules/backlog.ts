@@ -3,7 +3,7 @@
  */
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import type { Sample } from '../evidence.ts'
-import { type Trend, trafficBetween } from '../trend.ts'
+import { type Traffic, type Trend, trafficBetween, trendOf } from '../trend.ts'
 import { amount, count, countIs, duration, MINUTE_MS } from '../words.ts'
 import { isAbandoned, START_WORKER } from './abandoned.ts'
 import { findBlocker, isolationAdvice } from './blocker.ts'
@@ -19,12 +19,13 @@ const DEVIATIONS = 3
 const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quota, which publishReports shows.'
 
 export function backlog(facts: Facts): Finding | undefined {
-  const { stats, trend } = facts
-  if (!trend || stats.paused || stats.oldestReadyAgeMs < WAIT_MS || keptLetters(facts)) return undefined
+  const { stats, trend: whole } = facts
+  if (!whole || stats.paused || stats.oldestReadyAgeMs < WAIT_MS || keptLetters(facts)) return undefined
   // A worker that only fails claims rarely.
   if (isStalledByOutage(facts)) return undefined
-  if (isAbandoned(facts, trend)) return noConsumer(facts)
-  if (isHeldOnPurpose(facts, trend)) return undefined
+  if (isAbandoned(facts, whole)) return noConsumer(facts)
+  if (isHeldOnPurpose(facts, whole)) return undefined
+  const trend = afterBurst(whole) ?? whole
   const { arrived, finished, lanes } = trend
   const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
   const noise = isLong ? 1 : Math.max(FEW, arrived / 10)
@@ -57,9 +58,25 @@ export function standstill(facts: Facts): Finding | undefined {
   return note('stuck', news, 'Check that the workers are alive. If the work is just slow, add workers.')
 }
 
+/**
+ * Returns the trend since the end of a burst, such as a map, if that one burst has caused the backlog. Its messages are not a rate with which
+ * the workers must keep up. A burst that adds to an older backlog does count, because it may come from a job that runs periodically.
+ */
+function afterBurst(trend: Trend): Trend | undefined {
+  const { samples } = trend
+  if ((samples[0] as Sample).stats.oldestReadyAgeMs >= LONG_WAIT_MS) return undefined
+  const hasArrivals = intervalsOf(trend).map(({ arrived }) => arrived > 0)
+  const end = hasArrivals.indexOf(false, hasArrivals.indexOf(true))
+  return end > 0 && !hasArrivals.includes(true, end) ? trendOf(samples.slice(end)) : undefined
+}
+
+function intervalsOf({ samples }: Trend): Traffic[] {
+  return samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
+}
+
 /** The backlog grows between most samples. A burst makes it grow only once. */
-function isSteady({ samples }: Trend): boolean {
-  const intervals = samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
+function isSteady(trend: Trend): boolean {
+  const intervals = intervalsOf(trend)
   return 2 * intervals.filter(({ arrived, finished }) => arrived > finished).length >= intervals.length
 }
 

@@ -34,6 +34,11 @@ function newDraft() {
   return { tries: new Map<string, string>(), payload: '', id: '', key: '', priority: '', delay: '' }
 }
 
+function describeDuplicate(id: string, wasTried: boolean): string {
+  const doubt = wasTried ? ' That may be your earlier try, or another message: look it up by its id.' : ''
+  return `The queue has had a message ${quoted(id)} already.${doubt} Nothing changed.`
+}
+
 function EnqueueDialog({ queue }: { queue: string }) {
   const [fields, setFields] = useState(() => drafts.get(queue) ?? newDraft())
   const { tries, ...typed } = fields
@@ -50,8 +55,8 @@ function EnqueueDialog({ queue }: { queue: string }) {
   })
   const enqueue = async (): Promise<string | undefined> => {
     const content = JSON.stringify(typed)
-    const ownId = tries.get(content) ?? randomId()
-    const id = fields.id.trim() || ownId
+    const typedId = fields.id.trim()
+    const id = typedId || (tries.get(content) ?? randomId())
     const [priority, delayMs] = [Number(fields.priority), Math.round(1000 * Number(fields.delay))]
     const body = withJson({ id, key: fields.key.trim() || undefined, priority, delayMs }, 'payload', fields.payload)
     const { status } = await post<Enqueued>(urlOf(['queues', queue, 'push']), body, ONLY_IF_IT_EXISTS).catch(
@@ -60,8 +65,8 @@ function EnqueueDialog({ queue }: { queue: string }) {
         throw error
       },
     )
-    if (status === 'duplicate' && id !== ownId)
-      return `The queue has had a message ${quoted(id)} already. Nothing changed.`
+    // Only a random id proves that the duplicate is an earlier try. Any other message may have a typed id.
+    if (status === 'duplicate' && typedId) return describeDuplicate(id, [...tries.values()].includes(id))
     notify(
       status === 'duplicate'
         ? ['Your earlier try has enqueued the message. Nothing changed.', 'warning']

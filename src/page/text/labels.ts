@@ -52,5 +52,6 @@ export function labelOfRun(run: RunSummary, isWorkflowPaused = false): Label {
   if (blocked && !end) return ['Blocked', 'alarm']
   if (isWorkflowPaused && !end && !queued) return MESSAGE_STATES.paused
   if (outage && state === 'running') return [outage.isBug ? 'Waits for a fix' : 'In outage', 'warning']
+  if (state === 'running' && !queued && run.startedAt === undefined) return ['Not started', 'idle']
   return RUN_STATES[queued ? 'queued' : state]
 }

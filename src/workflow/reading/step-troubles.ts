@@ -9,6 +9,7 @@ import type { LatestWork } from '../../contract/monitoring/report.ts'
 import { REPORTS } from '../../contract/reserved/names.ts'
 import { OpenQueue } from '../../engine/store/open-queue.ts'
 import { outageOf } from '../../engine/store/stored-wait.ts'
+import { pageOfKey } from '../../queue/key-listing.ts'
 import type { ListedRun } from '../listing/list-reader.ts'
 import { BATCH_SIZE, type Records } from '../records.ts'
 import { oldestOpen, type Unreported, unreported } from '../steps/checks.ts'
@@ -22,6 +23,8 @@ export const QUIET_MS = 300_000
 const BLOCKING_MS = 60_000
 /** How many claimed and delayed messages of a queue show whether it is in an outage. */
 const HEAD = 25
+/** The most claims that are read to find out whether all handlers of a queue hang. */
+const MAX_CLAIMS = 1_000
 /** The most steps and child runs that are read for one run, at all depths together. */
 const MAX_STEPS = 10
 /** How many open inputs of a map show whether most of them fail. */
@@ -36,8 +39,8 @@ type Cause =
   | { readonly kind: 'retry'; readonly error: string; readonly failures: number; readonly inputs?: LatestWork }
   | { readonly kind: 'blocked'; readonly error: string }
   | { readonly kind: 'paused' }
-  /** One read cannot tell a handler that hangs from a slow one. */
-  | { readonly kind: 'quiet'; readonly since: number }
+  /** One read cannot tell a handler that hangs from a slow one. With `isBehind`, the message is ready, and waits behind such handlers. */
+  | { readonly kind: 'quiet'; readonly since: number; readonly isBehind?: true }
   | { readonly kind: 'untaken'; readonly waitedMs: number }
   | { readonly kind: 'unreadable'; readonly cause: unknown }
 
@@ -50,12 +53,29 @@ export async function readStepTroubles({ name, queue }: Records, runs: readonly 
   return Promise.all(runs.map((run) => reader.of(name, run))).finally(() => reader.close())
 }
 
+/** Resolves to the runs that wait because their own workflow has no worker. Each of them has a ready message in the workflow's queue. */
+export async function withoutWorker({ name, queue }: Records, runs: readonly ListedRun[]): Promise<ListedRun[]> {
+  const reader = new StepReader(queue.backend)
+  const [cause] = await reader.ofLine(name).finally(() => reader.close())
+  if (cause?.kind !== 'untaken') return []
+  const isReady = async ({ id, record: { tag, delayMs } }: ListedRun): Promise<boolean> =>
+    (!tag && !delayMs) || (await pageOfKey(queue, id, 'ready', { limit: 1, withoutPayloads: true })).items.length > 0
+  const areReady = await Promise.all(runs.map(isReady))
+  return runs.filter(({ record }, at) => areReady[at] && !record.end)
+}
+
+/** Whether a message has been claimed for a long time, without any sign of progress. */
+function isQuiet({ claimedAt = Infinity, progress, cursor }: Partial<Omit<StoredMessage, 'state'>>): boolean {
+  return !progress && !cursor && Date.now() - claimedAt >= BLOCKING_MS
+}
+
 /** Reads the head of each queue only once. */
 class StepReader {
   readonly backend: Backend
   readonly #queues = new Map<string, OpenQueue<unknown>>()
   readonly #stats = new Map<string, Promise<QueueStats>>()
   readonly #workers = new Map<string, Promise<boolean>>()
+  readonly #hangs = new Map<string, Promise<number | undefined>>()
   readonly #outages = new Map<string, Promise<readonly StoredMessage[]>>()
 
   constructor(backend: Backend) {
@@ -92,7 +112,7 @@ class StepReader {
     if (record.error !== undefined) return [{ kind: 'blocked', error: record.error }]
     const outage = outageOfClosures(record)
     if (outage) return [{ ...outage, kind: 'outage' }]
-    return [...(await this.#ofLine(queue)), ...(await this.of(queue, { id, record }, budget))]
+    return [...(await this.ofLine(queue)), ...(await this.of(queue, { id, record }, budget))]
   }
 
   async #ofInputs(ids: Ids, step: Step): Promise<LatestWork> {
@@ -112,29 +132,37 @@ class StepReader {
   async #ofMessage(queue: string, id: string): Promise<Cause[]> {
     const message = await this.#request(queue, (driver) => driver.inspect(id, { withoutPayload: true }))
     if (!message || message.state === 'dead') return []
-    const { state, key, attempt, errors } = message
+    const { state, key, attempt, errors, claimedAt = 0 } = message
     const outage = outageOf(message) ?? (state === 'ready' ? await this.#outageAhead(queue, key) : undefined)
     if (outage) return [{ ...outage, kind: 'outage' }]
     const error = errors.at(-1)
     const ofRetry: Cause[] = error === undefined ? [] : [{ kind: 'retry', error, failures: attempt - 1 }]
-    return [...(await (state === 'ready' ? this.#ofLine(queue) : this.#ofClaim(queue, message))), ...ofRetry]
+    if (state === 'claimed' && isQuiet(message)) return [...(await this.#ofClaim(queue, claimedAt)), ...ofRetry]
+    return state === 'ready'
+      ? [...(await this.ofLine(queue)), ...(await this.#ofHangs(queue, id)), ...ofRetry]
+      : ofRetry
   }
 
-  async #ofClaim(
-    queue: string,
-    {
-      state,
-      claimedAt = Infinity,
-      progress,
-      cursor,
-    }: Pick<StoredMessage, 'state' | 'claimedAt' | 'progress' | 'cursor'>,
-  ): Promise<Cause[]> {
-    const ms = Date.now() - claimedAt
-    if (state !== 'claimed' || progress || cursor || ms < BLOCKING_MS) return []
-    return ms >= QUIET_MS || (await this.#statsOf(queue)).ready > 0 ? [{ kind: 'quiet', since: claimedAt }] : []
+  async #ofClaim(queue: string, since: number): Promise<Cause[]> {
+    return Date.now() - since >= QUIET_MS || (await this.#statsOf(queue)).ready > 0 ? [{ kind: 'quiet', since }] : []
   }
 
-  async #ofLine(queue: string): Promise<Cause[]> {
+  /** A ready message is held up if all claims of its queue are quiet, unless it waits for something else, such as a rate. */
+  async #ofHangs(queue: string, id: string): Promise<Cause[]> {
+    const { paused, claimed, limited, oldestReadyAgeMs } = await this.#statsOf(queue)
+    if (paused || claimed === 0 || oldestReadyAgeMs < UNTAKEN_MS) return []
+    const since = await this.#hangs.getOrInsertComputed(queue, async () => {
+      let claims = await this.#head(queue, 'claimed', HEAD)
+      if (claimed > HEAD && claims.every(isQuiet)) claims = await this.#head(queue, 'claimed', MAX_CLAIMS)
+      return claims.every(isQuiet) ? claims.at(-1)?.claimedAt : undefined
+    })
+    if (since === undefined) return []
+    const why = limited > 0 && (await this.#request(queue, (driver) => driver.explain(id)))
+    const cause = why && (why.state === 'limited' ? why.limit : why.state)
+    return !cause || ['ready', 'maxClaimed', 'perKey'].includes(cause) ? [{ kind: 'quiet', since, isBehind: true }] : []
+  }
+
+  async ofLine(queue: string): Promise<Cause[]> {
     const stats = await this.#statsOf(queue)
     const { paused, claimed, ready, limited, oldestReadyAgeMs } = stats
     if (paused) return [{ kind: 'paused' }]
@@ -156,10 +184,7 @@ class StepReader {
   async #outageAhead(queue: string, key: string | undefined): Promise<ReturnType<typeof outageOf>> {
     const waits = await this.#outages.getOrInsertComputed(queue, async () => {
       const stats = await this.#statsOf(queue)
-      const head = async (state: StoredMessage['state'], count: number) =>
-        count > 0
-          ? (await this.#request(queue, (driver) => driver.list(state, { limit: HEAD, withoutPayloads: true }))).items
-          : []
+      const head = (state: StoredMessage['state'], count: number) => (count > 0 ? this.#head(queue, state, HEAD) : [])
       const claims = await head('claimed', stats.claimed)
       // A worker that calls its handler for new messages is held up by no outage.
       if (stats.paused || !claims.every(outageOf)) return []
@@ -169,6 +194,10 @@ class StepReader {
     })
     const ahead = waits.find((wait) => wait.key === key) ?? waits[0]
     return ahead && outageOf(ahead)
+  }
+
+  async #head(queue: string, state: StoredMessage['state'], limit: number): Promise<readonly StoredMessage[]> {
+    return (await this.#request(queue, (driver) => driver.list(state, { limit, withoutPayloads: true }))).items
   }
 
   #statsOf(queue: string): Promise<QueueStats> {

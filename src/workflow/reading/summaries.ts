@@ -6,7 +6,7 @@ import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '..
 import { fits, listRuns, mergeSorted, type RunFilter, runsOutOfOutage } from '../listing/run-index.ts'
 import { fitsHoldUp, heldByOf, troublesOfClosures, waitingForValue } from './hold-ups.ts'
 import { type RunSummary, summaryOf } from './status.ts'
-import { readStepTroubles, type StepTrouble } from './step-troubles.ts'
+import { readStepTroubles, type StepTrouble, withoutWorker } from './step-troubles.ts'
 
 export type ShownRun = ListedRun & { readonly summary: RunSummary }
 
@@ -55,14 +55,18 @@ export async function summarize(
   filter: RunFilter,
   codec?: Codec<unknown>,
 ): Promise<ShownRun[]> {
-  const { heldBy, outage } = filter
+  const { heldBy, heldIn, outage } = filter
   const chosen = heldBy === 'value' ? await waitingForValue(records, runs) : runs
   const troubles = await readStepTroubles(records, chosen)
   const needsTrouble = heldBy !== undefined && heldBy !== 'value' && heldBy !== 'turn'
+  const wantsUntaken = (heldBy === 'any' || heldBy === 'no-worker') && (heldIn ?? records.name) === records.name
+  const untaken = wantsUntaken ? await withoutWorker(records, chosen) : []
   return chosen.flatMap((run, at) => {
     const summary = summaryOf(run.id, run.record, troubles[at], codec)
     if ((outage && !summary.outage) || (heldBy === 'turn' && summary.queued?.reason !== 'turn')) return []
     if (!needsTrouble) return { ...run, summary }
+    if (untaken.includes(run))
+      return { ...run, summary: { ...summary, heldUp: { by: 'no-worker', step: '', queue: records.name } } }
     const trouble = [...troublesOfClosures(records, run), ...(troubles[at] ?? [])].find((each) =>
       fitsHoldUp(each, filter),
     )

@@ -22,6 +22,11 @@ describe.each(LOCAL_STORES)('on %s', (kind) => {
     return { queue, ...operatorOf(backend, options) }
   }
 
+  it('the overview counts the retries among the delayed messages', async () => {
+    const { ask } = await setUp(['declined', 'declined'])
+    expect((await ask('/queues')).queues).toMatchObject([{ stats: { delayed: 3 }, retryCount: { count: 2 } }])
+  })
+
   it('groups the retries by error, and runs or gives up the listed ones', async () => {
     const { queue, ask } = await setUp(['no order 1', 'declined', 'no order 2', 'no order 3'])
     const { groups, ...totals } = await ask('/queues/q/retry-groups')

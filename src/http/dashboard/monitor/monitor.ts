@@ -212,7 +212,15 @@ function summaryOf(queue: WatchedQueue, holders: Holders): QueueSummary {
   const names = { name, ...(isGroup(name) && partsOfGroup(name)) }
   if (error || !reading) return { ...names, error: describeSafely(error?.message, undefined) }
   const { stats, isDiagnosed } = reading
-  return { ...names, stats, isDiagnosed, ...routingOf(name, reading, holders), ...history.rates() }
+  const retryCount = queue.checked?.details.retryCount
+  return {
+    ...names,
+    stats,
+    isDiagnosed,
+    ...(retryCount && { retryCount }),
+    ...routingOf(name, reading, holders),
+    ...history.rates(),
+  }
 }
 
 /** The routed letters that concern a queue, and its findings with those of its letters. */

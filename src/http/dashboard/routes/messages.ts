@@ -90,6 +90,7 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
     explanation,
     advice,
     finished,
+    isRemovedLetter,
     message = finished,
   } = await adviseOnMessage(backend, name, id, { hidesPayloads: hidePayloads, showsKey: true, number })
   const { progress: _, cursor: __, ...shown } = { progress: undefined, cursor: undefined, ...explanation }
@@ -103,6 +104,7 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
     ...(whole && { message: whole }),
     ...(isMoved && explanation.movedTo !== undefined && { holder: explanation.movedTo }),
     ...(isHomeGone && { isHomeGone }),
+    ...(isRemovedLetter && { isRemovedLetter }),
     takesJson: home === undefined || isHomeGone ? view.isJson : await takesJson(context, home),
   }
 }

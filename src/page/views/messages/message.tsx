@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks'
 import type { LogLine } from '../../../contract/driver/driver.ts'
 import { FOLLOW_UP, STEP } from '../../../contract/reserved/names.ts'
 import { isPartsProgress } from '../../../contract/reserved/parts-progress.ts'
-import { adviseOnGoneLetter } from '../../../diagnosis/dead/advice.ts'
+import { adviseOnGoneLetter, adviseOnRemovedLetter } from '../../../diagnosis/dead/advice.ts'
 import { seenOf } from '../../../diagnosis/seen.ts'
 import type { Message, MessageDetail } from '../../../http/dashboard/answers.ts'
 import { confirmCancel, confirmPurge, confirmRerun, confirmRetry } from '../../dialogs/confirm.tsx'
@@ -30,11 +30,11 @@ const GONE: Label = ['Dead, letter gone', 'note']
 
 export function MessageView({ queue, id, number }: { queue: string; id: string; number: string | undefined }) {
   const answer = useAnswer<MessageDetail>(urlOf(['queues', queue, 'message'], { id, number }))
-  const fresh = answer.error ? undefined : answer.steady
+  const wasWaitingLetter = useRef(false)
+  const fresh = answer.error ? undefined : answer.steady && asRemovedLetter(answer.steady, wasWaitingLetter.current)
   const state = number === undefined ? fresh?.explanation.state : undefined
   const lastName = useRef<string | undefined>(undefined)
   if (fresh?.message) lastName.current = nameOfMessage(fresh.message)
-  const wasWaitingLetter = useRef(false)
   if (fresh?.message) wasWaitingLetter.current = !!fresh.message.origin && fresh.message.state === 'ready'
   const [letter, setLetter] = useState<'found' | 'gone'>()
   const isOtherId = state === 'unknown' && letter === 'found'
@@ -56,8 +56,7 @@ export function MessageView({ queue, id, number }: { queue: string; id: string; 
       <Loaded answer={answer}>
         {(_, detail) => (
           <>
-            {!isOtherId &&
-              (isGone ? <Gone {...detail} /> : <Reason {...detail} wasWaitingLetter={wasWaitingLetter.current} />)}
+            {!isOtherId && (isGone ? <Gone {...detail} /> : <Reason {...(fresh ?? detail)} />)}
             {(state === 'unknown' || state === 'dead-elsewhere') && (
               <LetterSearch
                 {...{ queue, id }}
@@ -80,15 +79,21 @@ function Gone({ explanation, holder = '' }: MessageDetail) {
   return <Why subject="This message" advice={advice} tone={GONE[1]} />
 }
 
-function labelOf({ explanation, message }: MessageDetail): Label {
+/** The server recognises a removed letter by the other letters in its queue. After the last letter, only this view knows what it was. */
+function asRemovedLetter(detail: MessageDetail, wasWaitingLetter: boolean): MessageDetail {
+  const { explanation } = detail
+  if (!wasWaitingLetter || explanation.state !== 'cancelled') return detail
+  return { ...detail, advice: adviseOnRemovedLetter(explanation.endedAt), isRemovedLetter: true }
+}
+
+function labelOf({ explanation, message, isRemovedLetter }: MessageDetail): Label {
+  if (isRemovedLetter) return ['Letter removed', 'note']
   if ('cancelRequested' in explanation) return ['Cancelling', 'warning']
   return MESSAGE_STATES[message?.origin && asShown(message).state === 'dead' ? 'dead' : explanation.state]
 }
 
-/** The last letter of a holder leaves no sign that the queue has only held letters, so the notes on a handler would be wrong. */
-function Reason(detail: MessageDetail & { wasWaitingLetter: boolean }) {
-  const { message, explanation, wasWaitingLetter } = detail
-  const advice = wasWaitingLetter && explanation.state === 'cancelled' ? { ...detail.advice, notes: [] } : detail.advice
+function Reason(detail: MessageDetail) {
+  const { message, advice } = detail
   return (
     <Why
       subject="This message"

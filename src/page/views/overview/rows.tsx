@@ -8,7 +8,7 @@ import { Icon } from '../../parts/icon.tsx'
 import { Sparkline } from '../../parts/sparkline.tsx'
 import { Age, Count, DeadCount, NameLink, Text } from '../../parts/text.tsx'
 import { links } from '../../text/address.ts'
-import { sentence } from '../../text/format.ts'
+import { count, sentence } from '../../text/format.ts'
 import type { Label } from '../../text/labels.ts'
 import { deadOf } from '../../text/letters.ts'
 import { type Entry, isTroubled } from './order.ts'
@@ -103,13 +103,29 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
   return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
 }
 
+/** Retries are no trouble once their cause is fixed, so they may have no finding. But they can wait for hours, unless someone runs them. */
+function Delayed({ name, stats, retryCount }: Extract<QueueSummary, { stats: object }>) {
+  // The count of the retries is older than the other counts.
+  const retries = Math.min(retryCount?.count ?? 0, stats.delayed + stats.ready)
+  return (
+    <>
+      <Count value={stats.delayed} />
+      {retries > 0 && (
+        <a class="retries block" href={links.queue(name, { state: 'retries' })}>
+          {`${count(retries)}${retryCount?.isPartial ? '+' : ''} ${retries === 1 ? 'retry' : 'retries'}`}
+        </a>
+      )}
+    </>
+  )
+}
+
 function Counters(queue: Extract<QueueSummary, { stats: object }>) {
   const { name, stats, arrivals, finishes } = queue
   const values = [
     <Count key="ready" value={stats.ready} />,
     <Age key="oldest" ms={stats.oldestReadyAgeMs} />,
     <Count key="claimed" value={stats.claimed} />,
-    <Count key="delayed" value={stats.delayed} />,
+    <Delayed key="delayed" {...queue} />,
     <DeadCount key="dead" queue={name} {...deadOf(queue)} />,
   ]
   return (

@@ -90,6 +90,9 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
           ]}
         />
       )}
+      {rows.length > 0 && !canPause && !isReadOnly && (
+        <p class="card-note">A single key can only be paused in a queue with the setting perKey or rate.perKey.</p>
+      )}
     </Card>
   )
 }

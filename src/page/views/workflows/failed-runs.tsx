@@ -79,7 +79,7 @@ function isCut({ groups, count }: FailedGroups): boolean {
 }
 
 function Group({ workflow, group, hasMore }: GroupProps): JSX.Element {
-  const { error, id, firstFailedAt, lastFailedAt } = group
+  const { error, id, parent, firstFailedAt, lastFailedAt } = group
   const isOne = group.count === 1
   return (
     <li>
@@ -105,6 +105,12 @@ function Group({ workflow, group, hasMore }: GroupProps): JSX.Element {
             {isOne ? 'Run' : 'Newest'} <NameLink href={links.run(workflow, id)} name={id} isId />
           </span>
           {group.retryable < group.count && <span>{count(group.count - group.retryable)} cannot be retried</span>}
+          {parent && (
+            <span>
+              A child run can only be retried through its parent{isOne ? ' ' : ', such as '}
+              <NameLink href={links.run(parent.workflow, parent.id)} name={`${parent.workflow} › ${parent.id}`} />
+            </span>
+          )}
           {group.undoFailed > 0 && <span>{count(group.undoFailed)} with a failed undo</span>}
         </p>
       </div>

@@ -3,6 +3,7 @@
  * an earlier release and some drivers leave no mark. The start then comes from the message's log, or else from its count of deliveries.
  */
 import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.ts'
+import { PARKED_HEADER, wantsReport } from '../../../contract/reserved/names.ts'
 import { RecentMap } from '../../async/recent-map.ts'
 import type { StoreClaim } from '../../claim/store-claim.ts'
 import { waitStartOf } from '../../store/stored-wait.ts'
@@ -26,6 +27,8 @@ export class Overdue {
   leftMsOf(root: StoreClaim, since: number): number {
     const { claim, queue } = root
     const now = queue.clock.now()
+    const parkedSince = parkedSinceOf(root)
+    if (parkedSince > 0) return this.maxMs - (now - parkedSince)
     // Some brokers give no times.
     const ageMs = Number.isNaN(claim.enqueuedAt) ? Number.POSITIVE_INFINITY : now - claim.enqueuedAt
     return this.maxMs - (ageMs < this.maxMs ? ageMs : Math.max(now - since, this.#unmarkedMsOf(root, now)))
@@ -50,6 +53,11 @@ export class Overdue {
       )
     return Number.POSITIVE_INFINITY
   }
+}
+
+/** A bounded map replaces an input that gives up its slot with a copy. A header of the copy keeps the start of the input's outage. */
+function parkedSinceOf({ claim, lease }: StoreClaim): number {
+  return wantsReport(claim) && !claim.cursor && !lease.hasAdvanced ? Number(claim.headers?.[PARKED_HEADER] ?? 0) : 0
 }
 
 /** How often the message has gone back without costing an attempt, in any process. */

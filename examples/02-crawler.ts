@@ -22,7 +22,8 @@ const fetching = pages.runWorker(
     const links = [...html.matchAll(/href="(.*?)"/g)].flatMap(([, href = '']) => URL.parse(href, url) ?? [])
     return links.filter(({ origin }) => origin === new URL(url).origin).map(({ href }) => href)
   },
-  { signal, concurrency: 16, timeoutMs: 30_000, onFailure() {} },
+  // A page that keeps timing out looks like an outage. Give up on it after ten minutes, instead of the default of a day.
+  { signal, concurrency: 16, timeoutMs: 30_000, outlastOutages: { maxMs: 600_000 }, onFailure() {} },
 )
 
 const crawling = crawls.runWorker(

@@ -8,6 +8,7 @@ import {
   at,
   before,
   by,
+  called,
   calls,
   counts,
   DAY,
@@ -25,6 +26,7 @@ import {
   killedAt,
   later,
   MINUTE,
+  ms,
   named,
   names,
   ONCE,
@@ -210,6 +212,47 @@ export const IDS = [
     await put(q, 'a=v2', { ...AGAIN, delayMs: HOUR })
     return [await q.deadLetters.requeueAll({ from: dlq }), await waiting(dlq), await waiting(q)]
   }, [{ requeued: 0, left: [{}] }, 'v1', 'v2']),
+
+  ...[
+    ['a later message of its key does not overtake a follow-up', 'a=index2 b=delete', 'index1 index2 delete'],
+    ['a second follow-up goes behind the messages that were enqueued before it', 'a=index2 b=delete a=index3', 'index1 delete index3'],
+  ].map(([rule, later, expected]) =>
+    storeRow(`order: ${rule}`, async () => {
+      const [q, finish] = [queue(ORDERED), Promise.withResolvers()]
+      work8(q, by({ index1: () => finish.promise }))
+      await put(q, 'a=index1', { key: 'page' })
+      await called().then(() => put(q, later, { ...AGAIN, key: 'page' }))
+      finish.resolve()
+      return q.idle().then(() => order())
+    }, expected)),
+
+  storeRow('order: a later message of its key does not overtake the enqueue that follows a cancel', async () => {
+    const [q, finish] = [queue(ORDERED), Promise.withResolvers()]
+    work8(q, by({ index1: () => finish.promise }))
+    await put(q, 'a=index1', { key: 'page' })
+    await called().then(() => q.cancel('a')).then(() => put(q, 'a=index2 b=delete', { key: 'page' }))
+    finish.resolve()
+    return q.idle().then(() => order())
+  }, 'index1 index2 delete'),
+
+  ...[['5s', 'index1@0 delete@10s index2@20s last@30s'], ['1m', 'index1@0 delete@10s last@20s index2@61s']].map(([delay, expected]) =>
+    row(`order: a follow-up with a delay of ${delay} takes its position when that delay ends`, async () => {
+      const q = queue(ORDERED)
+      work8(q, takes('10s'))
+      await put(q, 'a=index1', { key: 'page' })
+      await at('1s').then(() => put(q, 'a=index2', { ...AGAIN, key: 'page', delayMs: ms(delay) }))
+      await at('2s').then(() => put(q, 'b=delete', { key: 'page' }))
+      await at('8s').then(() => put(q, 'c=last', { key: 'page' }))
+      return at('2m').then(() => calls())
+    }, expected)),
+
+  row('ending: the ttlMs of a follow-up starts when the old version has finished', async () => {
+    const q = queue(ORDERED)
+    work8(q, takes('1m'))
+    await put(q, 'a=v1', { key: 'page' })
+    await at('1s').then(() => put(q, 'a=v2', { ...AGAIN, key: 'page', ttlMs: 5 * SECOND }))
+    return at('3m').then(() => calls())
+  }, 'v1@0 v2@1m'),
 
   row('order: a follow-up with another key waits for the old version, and frees its key', async () => {
     const q = queue(ORDERED)

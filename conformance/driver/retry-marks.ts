@@ -2,8 +2,9 @@
  * The mark by which a worker's `forMs` counts from the first failure, and by which operators see the worker's limits.
  */
 import assert from 'node:assert/strict'
+import type { QueueOptions } from '../../src/contract/api/queue.ts'
 import type { RetryMark } from '../../src/contract/driver/driver.ts'
-import { type Concern, having, havingVerb, scenario, waitingScenario } from '../kit.ts'
+import { type Bench, type Concern, having, havingVerb, scenario, waitingScenario } from '../kit.ts'
 import { until } from '../time.ts'
 import { type End, onStage, type Stage } from './lifecycle-stage.ts'
 import { ADVANCE, outage, POSTPONE, RELEASE, RETRY, WAIT } from './outage-marks.ts'
@@ -22,6 +23,24 @@ const retryMark: RetryMark = {
 async function putMarked(stage: Stage): Promise<void> {
   await stage.put({})
   await stage.settle(await stage.one(), { ...RETRY, retryMark })
+}
+
+/** Fails a message with a mark that allows seven attempts. A queue with a `maxLength` allows five by default. */
+async function assertDeadAfter(bench: Bench, options: Partial<QueueOptions<string>>, attempts: number): Promise<void> {
+  const queue = bench.queue(options)
+  await queue.enqueue('a')
+  const driver = bench.backend.open(queue.name, { close: async () => {} })
+  let seq = 0
+  const nextToken = () => ({ session: 'failing consumer', seq: ++seq, floor: seq })
+  for (let attempt = 1; attempt <= attempts; attempt += 1) {
+    const { claims } = await driver.claim({ token: nextToken(), max: 1, leaseMs: 60_000, take: false, consumer: 'c' })
+    const [claim] = claims
+    assert.equal(claim?.attempt, attempt)
+    const mark = { ...retryMark, delivery: attempt, attempts: 7 }
+    await driver.settle([{ ...RETRY, id: claim.id, token: claim.token, retryMark: mark }], nextToken())
+  }
+  await driver.close()
+  assert.equal((await queue.stats()).dead, 1)
 }
 
 const RETURNS: Readonly<Record<string, End>> = { 'a retry': RETRY, 'a wait': WAIT }
@@ -66,6 +85,14 @@ export const retryMarks: Concern = {
           assert.deepEqual(claimed?.state === 'claimed' && claimed.retryMark, retryMark)
         }),
       havingVerb('inspect'),
+    ),
+
+    scenario('the attempts in a retry mark replace the default maxDeliveries', (bench) =>
+      assertDeadAfter(bench, { limits: { maxLength: 9 } }, 7),
+    ),
+
+    scenario('the attempts in a retry mark do not raise an explicit maxDeliveries', (bench) =>
+      assertDeadAfter(bench, { maxDeliveries: 5 }, 5),
     ),
 
     ...Object.entries(FRESH_STARTS).map(([name, begin]) =>

@@ -4,6 +4,7 @@ import { deploys } from './deploys.ts'
 import { errors } from './errors.ts'
 import { jobs } from './jobs.ts'
 import { keepOpen } from './keep-open.ts'
+import { keys } from './keys.ts'
 import { operating } from './operating.ts'
 import { parents } from './parents.ts'
 import { retries } from './retries.ts'
@@ -30,5 +31,6 @@ export const CASES = Object.entries({
   ...parents,
   ...again,
   ...keepOpen,
+  ...keys,
   ...operating,
 })

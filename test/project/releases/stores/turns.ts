@@ -26,6 +26,22 @@ export function testTurns(written: Written, kind: Kind, release: string): void {
     expect(await accounts.status('anna placed')).toMatchObject({ key: 'anna', queued: undefined })
   })
 
+  it('a listing by key finds the same runs as a full listing, before and after a worker of today has run', async () => {
+    const { accounts, work } = await open()
+    async function expectSameRuns(): Promise<void> {
+      const byKey = Map.groupBy(await all(accounts.list()), ({ key }) => key)
+      byKey.delete(undefined)
+      expect([...byKey.keys()]).toEqual(expect.arrayContaining(['anna', 'ben', 'finn', 'ida']))
+      const idsOf = (runs: { id: string }[]) => runs.map(({ id }) => id).sort()
+      for (const [key, runs] of byKey) expect(idsOf(await all(accounts.list({ key }))), key).toEqual(idsOf(runs))
+    }
+    await expectSameRuns()
+    const stop = work([accounts])
+    await accounts.outcome('ida unseen')
+    await stop()
+    await expectSameRuns()
+  })
+
   it('each run ends in its turn, and leaves no ticket', async () => {
     const { backend, accounts, attempted, work } = await open()
     const resultOf = async (id: string) => (await accounts.outcome(id)).result

@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest'
 import { numbers, stopAt, upTo, wait } from '../../../support/pipelines.ts'
 
 const enrich = ({ payload }) => wait(5).then(() => payload)
-const now = () => Date.now()
 
 /** A call that takes `ms`, and records the values that it has saved. */
 function saver(ms: number) {
@@ -146,7 +145,6 @@ it.each(['sink', 'source'])('the signal of the %s ends a paused worker within it
     const { queue } = await numbers(helpers, 100)
     const options = { signal: stopAt(1_000) }
     const source = queue.source(owner === 'source' ? options : {})
-    const startedAt = now()
     await run(
       pipe(
         source,
@@ -155,7 +153,7 @@ it.each(['sink', 'source'])('the signal of the %s ends a paused worker within it
       ),
       owner === 'sink' ? options : {},
     )
-    expect(now() - startedAt).toBeLessThanOrEqual(8_000)
+    expect(helpers.scheduler.now()).toBeLessThanOrEqual(8_000)
   }),
 )
 
@@ -203,19 +201,17 @@ describe('the handler keeps its rate', () => {
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 200)
       const saveSome = rx.concatMap((row: number) => (row % 10 ? rx.EMPTY : wait(5)))
-      const startedAt = now()
       await run(pipe(queue.source({ until: 'idle' }), mergeMap(enrich, 4), saveSome))
-      expect(now() - startedAt).toBeLessThanOrEqual(250 + 20 * 5)
+      expect(helpers.scheduler.now()).toBeLessThanOrEqual(250 + 20 * 5)
     }))
 
   it('in a pipeline inside concatMap', () =>
     marbles(async (helpers) => {
       const queues = [await numbers(helpers, 100), await numbers(helpers, 100), await numbers(helpers, 100)]
       const flowOf = ({ queue }) => pipe(queue.source({ until: 'idle' }), mergeMap(enrich, 4))
-      const startedAt = now()
       await run(pipe(rx.from(queues), rx.concatMap(flowOf)))
       expect(queues.map(({ seen }) => seen.acks.length)).toEqual([100, 100, 100])
-      expect(now() - startedAt).toBeLessThan(400)
+      expect(helpers.scheduler.now()).toBeLessThan(400)
     }))
 
   it('in a pipeline that each result starts inside concatMap', () =>
@@ -226,10 +222,9 @@ describe('the handler keeps its rate', () => {
         rx
           .from(rows.enqueueAll(upTo(20).map((payload) => ({ payload }))))
           .pipe(rx.concatMap(() => pipe(rows.source({ until: 'idle' }), mergeMap(enrich, 4))))
-      const startedAt = now()
       await run(pipe(accounts.source({ until: 'idle' }), mergeMap(enrich, 2), rx.concatMap(sync)))
       expect(await rows.stats()).toMatchObject({ ackedTotal: 200 })
-      expect(now() - startedAt).toBeLessThan(400)
+      expect(helpers.scheduler.now()).toBeLessThan(400)
       expect(seen.warnings).toEqual([])
     }))
 
@@ -237,10 +232,9 @@ describe('the handler keeps its rate', () => {
     marbles(async (helpers) => {
       const { queue } = await numbers(helpers, 400)
       const save = saver(50)
-      const startedAt = now()
       await run(pipe(queue.source({ until: 'idle' }), mergeMap(enrich, 4), rx.bufferTime(100), rx.concatMap(save)))
       expect(save.saved.flat()).toHaveLength(400)
-      expect(now() - startedAt).toBeLessThanOrEqual(650)
+      expect(helpers.scheduler.now()).toBeLessThanOrEqual(650)
     }))
 })
 

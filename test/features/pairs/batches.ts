@@ -1,5 +1,5 @@
 /** `batch`. */
-import { batch, mapBatch, mapPayload, NonRetryableError } from 'millrace'
+import { batch, mapBatch, mapPayload, NonRetryableError, rateLimit } from 'millrace'
 import {
   ABRUPT,
   acked,
@@ -44,8 +44,58 @@ import {
 
 const of = (size: number, time: string) => batch({ size, withinMs: ms(time) })
 
+/** Batches for each key, and one call for each key in ten seconds. */
+const limited = () => [
+  batch({ size: 10, withinMs: SECOND, by: ({ key }) => key }),
+  rateLimit({ limit: 1, perMs: 10 * SECOND, by: ([{ key }]) => key }),
+]
+
+/** `a1` is sent after a second, `a2` waits for the limit, and `a3` and `a4` gather behind it. */
+async function gathering(start = (q) => serve([q, ...limited(), handle()]), ofMessages = {}) {
+  const q = await holding('a1', { perKey: {} }, KEYED)
+  const worker = start(q)
+  for (const second of [2, 4, 6])
+    await at(`${second}s`).then(() => put(q, `a${1 + second / 2}`, { ...KEYED, ...ofMessages }))
+  return { q, worker }
+}
+
 // biome-ignore format: a table
 export const BATCHES = [
+  row('waiting: a batch keeps filling while the previous batch of its key waits for a rate limit', () =>
+    gathering().then(() => callsBy('1m')), '[a1]@1s [a2]@11s [a3,a4]@21s'),
+
+  row('waiting: a batch behind a rate limit is not sent while its queue is paused', async () => {
+    const { q } = await gathering()
+    await q.pause().then(() => at('40s'))
+    const inPause = order()
+    await q.resume().then(() => at('80s'))
+    return { inPause, acked: await acked(q) }
+  }, { inPause: '[a1]', acked: 4 }),
+
+  row('failing: a batch behind a rate limit is sent although the previous batch fails', async () => {
+    const { q } = await gathering((q) => serve([q, ...limited(), handle(by({ a2: fatal }))]))
+    return at('1m').then(async () => ({ acked: await acked(q), dead: await letters(q) }))
+  }, { acked: 3, dead: 'a2' }),
+
+  row('ending: a batch behind a rate limit is sent if the previous batch is cancelled', async () => {
+    const { q } = await gathering()
+    await q.cancel('a2')
+    return callsBy('1m')
+  }, '[a1]@1s [a3,a4]@11s'),
+
+  row('ending: a shutdown releases a batch behind a rate limit, and counts no attempt', async () => {
+    const { q, worker } = await gathering()
+    await worker.stopAt('7s')
+    work(q)
+    return callsBy('9s')
+  }, '[a1]@1s a2@7s a3@7s a4@7s'),
+
+  row('ending: a crash loses no member of a batch behind a rate limit', async () => {
+    const { q } = await gathering(() => killedAt('7s', () => serve([queue({ perKey: {} }), ...limited(), handle()])))
+    await at('8s').then(() => work(q))
+    return at('2m').then(() => acked(q))
+  }, 4),
+
   row('waiting: a batch that fills keeps its leases', async () => {
     serve([await holding('a b', { leaseMs: 3_000 }), of(10, '1m'), handle()])
     await at('1s').then(() => work(queue()))

@@ -12,6 +12,7 @@ export const NATS: Program
 export const RABBITMQ: Program
 export const RABBITMQ_4: Program
 export const MOTO: Program
+export const NODE_WITHOUT_TEMPORAL: Program
 export const IS_CI: boolean
 export function isMissing(program: Program): boolean
 export function isThere(program: string): boolean

@@ -51,6 +51,8 @@ export const RABBITMQ = {
 export const RABBITMQ_4 = fromConda('rabbitmq-4', '../lib/rabbitmq/sbin/rabbitmq-server', ['rabbitmq-server=4.2'])
 /** A second emulator of SQS. */
 export const MOTO = fromConda('moto', 'moto_server', ['moto=5.1', 'flask', 'flask-cors'])
+/** conda-forge builds Node without `Temporal`. */
+export const NODE_WITHOUT_TEMPORAL = fromConda('node-without-temporal', 'node', ['nodejs=26'])
 
 /** Only the long tests need these. */
 export const CLIENTS = [

@@ -1,9 +1,11 @@
 /** `runAt`, `sleepUntil`, `startAt`, `endAt`, HTTP and the CLI take and refuse the same times. */
+import * as fc from 'fast-check'
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 import { Schedules, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { instant } from '../../src/cli/values.ts'
+import { instant, milliseconds } from '../../src/cli/values.ts'
+import { readInstant } from '../../src/contract/validation/instants.ts'
 import { served } from '../support/http/client.ts'
 import { memoryQueue } from '../support/queues.ts'
 
@@ -106,6 +108,72 @@ describe.each(Object.entries(READERS))('%s', (name, read) => {
     ['no zone', Temporal.PlainDateTime.from('2100-03-01T09:00'), 'a valid Date'],
   ])('refuses a date with %s', async (_, value, cure) => {
     await expect(read(value)).rejects.toThrow(cure)
+  })
+})
+
+it('reads a string as Temporal does, or rejects it as Temporal does, without using Temporal', async () => {
+  const { Instant } = Temporal
+  const two = (max: number) => fc.nat(max).map((number) => String(number).padStart(2, '0'))
+  const joined = (separator: string, ...parts: fc.Arbitrary<string>[]) =>
+    fc.tuple(...parts).map((all) => all.join(separator))
+  const year = fc.constantFrom('0000', '0099', '1969', '2024', '2100', '9999', '+012345', '-000400')
+  const date = fc.constantFrom('-', '').chain((dash) => joined(dash, year, two(13), two(32)))
+  const second = joined('', two(61), fc.constantFrom('', '.5', ',25', '.123456789', '.1234567890', '.'))
+  const time = fc
+    .constantFrom(':', '')
+    .chain((colon) => fc.oneof(two(24), joined(colon, two(24), two(60)), joined(colon, two(24), two(60), second)))
+  const offset = fc.oneof(
+    fc.constantFrom('Z', 'z', ''),
+    joined(
+      '',
+      fc.constantFrom('+', '-'),
+      fc.oneof(two(24), joined(':', two(24), two(60)), joined('', two(24), two(60), two(59))),
+    ),
+  )
+  const text = joined(
+    '',
+    date,
+    fc.constantFrom('T', 't', ' '),
+    time,
+    offset,
+    fc.constantFrom('', '[Europe/Berlin]', '[UTC][u-ca=iso8601]', '['),
+  )
+  const orNaN = (read: () => number) => {
+    try {
+      return read()
+    } catch {
+      return Number.NaN
+    }
+  }
+  vi.stubGlobal('Temporal', undefined)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  let valid = 0
+  for (const each of await fc.sample(text, { seed: 1, numRuns: 3_000 })) {
+    const expected = orNaN(() => Instant.from(each).epochMilliseconds)
+    expect(
+      orNaN(() => readInstant(each, 'at')),
+      each,
+    ).toBe(expected)
+    if (!Number.isNaN(expected)) valid += 1
+  }
+  expect(valid).toBeGreaterThan(500)
+})
+
+describe('a duration in the CLI', () => {
+  it.each([
+    ['0', 0],
+    ['250ms', 250],
+    ['5m', 300_000],
+    ['5 min', 300_000],
+    ['1.1h', 3_960_000],
+    ['1h30m', 5_400_000],
+    ['1d 2h 3min 4s 5ms', 93_784_005],
+  ])('may be %j', (text, ms) => {
+    expect(milliseconds(text)).toBe(ms)
+  })
+
+  it.each(['', '30', '1h30', '5M', '5mo', '-5m', 'm', 'in 5m', '1h,30m'])('may not be %j', (text) => {
+    expect(() => milliseconds(text)).toThrow('such as 30s')
   })
 })
 

@@ -62,7 +62,8 @@ export interface SqliteBackendOptions {
  * - `BackendError` if the file is not a database, cannot be written, or has a `millrace_*` table of another program
  * - `BackendError` if the file or its log was deleted or replaced. The next request opens the file that is now at the path, or
  *   creates an empty one. Reopen your own connections too, because requests reject while one holds the old `-shm` file.
- * - `BackendError` while a second copy of SQLite has the file open in this process, such as libsql or an ORM's own better-sqlite3
+ * - `BackendError` while a second copy of SQLite has the file open in this process, such as libsql or an ORM's own better-sqlite3.
+ *   A copy that uses no `-shm` file, such as Turso, is only detected on Linux.
  * - `BackendUnavailableError` if the file stays locked
  * - `StoreVersionError` if the file has a later format. The backend upgrades a file of an older release when it opens it.
  *

@@ -1,7 +1,7 @@
 /** `node:sqlite` is the second copy of SQLite here, beside the backend's better-sqlite3. `package/orms` has those of the ORMs. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, mkdtempSync, openSync } from 'node:fs'
+import { closeSync, existsSync, mkdtempSync, openSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
@@ -150,7 +150,75 @@ describe('a second copy that opens the file later', () => {
   })
 })
 
+/** In its exclusive mode, SQLite uses no index, as Turso does. */
+const EXCLUSIVE = `PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; ${TABLE}`
+
+describe.runIf(listsLocks)('a second copy without an index', () => {
+  it('gets requests and listings refused if it has opened the file first, and keeps its commits', async () => {
+    const path = newPath()
+    const db = new DatabaseSync(path)
+    db.exec(`${EXCLUSIVE}; ${ORDER}`)
+    await using backend = sqliteBackend(path)
+    await expect(backend.queues()).rejects.toMatchObject(REFUSAL)
+    await expect(new Queue('orders', { backend }).enqueue('refused')).rejects.toMatchObject(REFUSAL)
+    expect(existsSync(`${path}-wal`)).toBe(true)
+    db.exec(ORDER)
+    db.close()
+    await new Queue('orders', { backend }).enqueue('kept')
+    expect(storedIn(path)).toBe('1 messages, 2 orders')
+  })
+
+  it('gets the very next commit refused if it opens the file later', async () => {
+    withoutRegularSearch()
+    const path = newPath()
+    const queue = queueIn(path)
+    await queue.enqueue('before')
+    const db = new DatabaseSync(path)
+    db.exec(`${EXCLUSIVE}; ${ORDER}`)
+    await expect(queue.enqueue('refused')).rejects.toMatchObject(REFUSAL)
+    db.exec(ORDER)
+    db.close()
+    await queue.enqueue('after')
+    expect(storedIn(path)).toBe('2 messages, 2 orders')
+  })
+})
+
 describe('one copy', () => {
+  it('may lock the file exclusively for a short migration', async () => {
+    const path = newPath()
+    const migration = new Database(path)
+    migration.exec(`${EXCLUSIVE}; ${ORDER}`)
+    using check = vi.spyOn(SecondCopy.prototype, 'isLockedWithoutIndex')
+    const enqueued = queueIn(path).enqueue('a')
+    await until('the backend has met the lock', () => check.mock.calls.length > 0)
+    migration.close()
+    await enqueued
+    expect(storedIn(path)).toBe('1 messages, 1 orders')
+  })
+
+  it('may open and close the file in several threads at once', async () => {
+    const path = newPath()
+    await using backend = sqliteBackend(path, { durability: 'normal' })
+    await new Queue('orders', { backend }).enqueueAll(range(6).map((payload) => ({ payload })))
+    await backend.close()
+    const taken = await Promise.all(range(6).map(() => once(new Worker(THREAD, { workerData: path }), 'message')))
+    expect(taken.flat().sort()).toEqual(range(6))
+  })
+
+  it.runIf(listsLocks)('may run in a script that holds the file under flock', async () => {
+    const path = newPath()
+    const descriptor = openSync(path, 'a')
+    onTestFinished(() => closeSync(descriptor))
+    // The lock belongs to the open file, which the child shares with this process.
+    execFileSync('flock', ['--exclusive', '3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] })
+    // A crashed process may leave a log without an index.
+    writeFileSync(`${path}-wal`, '')
+    const queue = queueIn(path)
+    await queue.enqueue('a')
+    await queueIn(path).enqueue('b')
+    expect(await queue.stats()).toMatchObject({ ready: 2 })
+  })
+
   it.each(['DELETE', 'WAL'])('may hold the file in the mode %s, although node:sqlite is loaded', async (mode) => {
     const path = newPath()
     const db = new Database(path)

@@ -11,6 +11,7 @@ const page = readFileSync(join(ROOT, 'docs/manual/sqlite.md'), 'utf8')
 /** Each client of `sqlite-shop.js`, and its words in the manual's table. */
 const CLIENTS = {
   libsql: 'libsql',
+  turso: 'Turso',
   prisma: 'Prisma',
   'node:sqlite': '`node:sqlite`',
   'better-sqlite3': '`better-sqlite3`',
@@ -41,7 +42,7 @@ async function runShop(client: string, target: string, first: string) {
 }
 
 describe.each(['client', 'queue'])('if the %s opens its file first', (first) => {
-  it.each(['libsql', 'prisma', 'node:sqlite'])(
+  it.each(['libsql', 'turso', 'prisma', 'node:sqlite'])(
     'the path of the file of %s is refused before a loss',
     async (client) => {
       const { refusals } = await runShop(client, 'shop.db', first)

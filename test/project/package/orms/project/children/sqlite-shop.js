@@ -34,6 +34,15 @@ const CLIENTS = {
     }
     return { store: (sku) => prisma.$transaction((tx) => save(tx, sku), { maxWait: 60_000, timeout: 60_000 }) }
   },
+  async turso() {
+    const db = await (await import('@tursodatabase/database')).connect('shop.db')
+    const store = async (sku) => {
+      await db.exec(`BEGIN IMMEDIATE; ${TABLE}; INSERT INTO orders VALUES ('${sku}')`)
+      await sleep(2)
+      await db.exec('COMMIT')
+    }
+    return { store }
+  },
   'node:sqlite': async () => direct(new (await import('node:sqlite')).DatabaseSync('shop.db')),
   'better-sqlite3': async () => direct(new (await import('better-sqlite3')).default('shop.db')),
 }

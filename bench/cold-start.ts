@@ -34,7 +34,7 @@ const importing = (...names: string[]) => `await Promise.all([${names.map((name)
 const command = (...words: string[]) =>
   `process.argv.push('millrace', ...${JSON.stringify(words)}); await import('./dist/cli/main.js')`
 
-/** Runs the code in a new process, and returns the last line of its output. The compile cache of the CLI ends with the bench. */
+/** Runs the code in a new process, and returns the last line of its output. The CLI of 0.19.0 writes a compile cache, which ends with the bench. */
 async function runCode(cwd: string, code: string, ...flags: string[]): Promise<string> {
   const args = [...flags, '--input-type=module', '--eval', code]
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env: { TMPDIR: released } })

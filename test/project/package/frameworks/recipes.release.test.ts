@@ -2,11 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { ROOT } from '../../../support/package/run.ts'
+import { manifest, ROOT } from '../../../support/package/run.ts'
 import { useBrowser } from '../../../support/page/tab.real-time.ts'
 import type { Project } from '../project.ts'
 import { Application, installCopy } from './application.real-time.ts'
 
+const CLI = 'node_modules/millrace/dist/cli/main.js'
 const { newTab } = useBrowser()
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')
 const blocks = [...read('docs/manual/frameworks.md').matchAll(/^```\w+\n\/\/ (.*?)\n(.*?)^```$/gms)].map(
@@ -37,6 +38,15 @@ it.each(['express', 'fastify', 'bun', 'deno'])('%s enqueues, shows the page, and
   await app.expectPageToWork(await newTab(app.url))
   await app.postMail('bob@example.com')
   await app.expectStopToDrain(server, 'bob@example.com', 0)
+})
+
+it('the CLI starts on Deno, and reads a store', async () => {
+  const { redis } = await Application.of(project)
+  const millrace = (...args: string[]) =>
+    project.run(pathOf('deno'), 'run', '--allow-net', '--allow-env', '--allow-read', '--allow-sys', CLI, ...args)
+  expect(await millrace('--version')).toBe(`${manifest.version}\n`)
+  await millrace('enqueue', redis.url, 'mails', '1', '--create', '--delay', '1h30m')
+  expect(JSON.parse(await millrace('status', redis.url, '--json'))).toMatchObject([{ queue: 'mails', delayed: 1 }])
 })
 
 it.each([

@@ -5,7 +5,7 @@
 
 import type { Command } from 'commander'
 import { escaped, shellWord, withoutSecrets } from '../contract/text/safe-text.ts'
-import { storeOf } from '../sources/backend/store-url.ts'
+import { storeOfOperand } from '../sources/backend/store-url.ts'
 import { MEMORY, URLS } from './store.ts'
 import { readVariable } from './variables.ts'
 
@@ -71,7 +71,7 @@ function kindOf(text: string): Word['kind'] {
 function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
   const url = readVariable('MILLRACE_URL')
   const first = words.find(({ kind }) => kind === 'operand')?.text ?? ''
-  const isUrl = storeOf(first) || (verb.name() === 'serve' && first === MEMORY)
+  const isUrl = storeOfOperand(first) || (verb.name() === 'serve' && first === MEMORY)
   if (isUrl || words.some(({ text, kind }) => kind === 'option' && ALWAYS_OPTIONS.includes(text))) return words
   if (url) return [{ text: url, kind: 'operand' }, ...words]
   if (words.filter(({ kind }) => kind !== 'option').length >= verb.registeredArguments.length) return words

@@ -73,6 +73,13 @@ it('etcd with a password, its own authority and client certificates', async () =
   await Promise.all(wrong.map((each) => expectNoSecret(each, etcdBackend)))
 })
 
+it('etcd by its HTTP address, in the variable and as an operand', async () => {
+  const { url } = await started(startEtcd())
+  expect(url).toMatch(/^http:/)
+  await expectOneStore(url, etcdBackend)
+  expect(await millrace('sqlite:missing.db', 'status', url)).toMatchObject({ code: 0, err: '' })
+})
+
 it('PostgreSQL with a password and its own authority', async () => {
   const server = await started(startPostgres({ tls: true }))
   await server.query(`CREATE ROLE ada LOGIN PASSWORD 'p/w'; GRANT CREATE ON DATABASE postgres TO ada`)

@@ -87,6 +87,11 @@ export function storeOf(url: string): keyof typeof STORES | undefined {
   return (Object.keys(STORES) as (keyof typeof STORES)[]).find((store) => STORES[store].test(scheme))
 }
 
+/** As `storeOf`, for the command. An HTTP address names an etcd server, because only `etcdBackend` accepts one. */
+export function storeOfOperand(operand: string): ReturnType<typeof storeOf> {
+  return /^https?:\/\//i.test(unwrapped(operand)) ? 'etcd' : storeOf(operand)
+}
+
 /** Splits `scheme://user:password@host:port,host:port/rest`. */
 export function splitUrl(text: string): StoreUrl {
   if (/\p{Cc}/u.test(text)) throw badTarget('has a line break or another control character in it')

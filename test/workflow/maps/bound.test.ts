@@ -42,7 +42,15 @@ describe('a bounded map', () => {
       expect(acks).toBe(2)
     }))
 
-  it.each([0, 1.5, '4', Number.NaN])('refuses the concurrency %s', (concurrency) =>
+  it('sends all inputs at once if its concurrency is Infinity', () =>
+    inVirtualTime(async ({ flow, task }) => {
+      const queue = task()
+      const order = flow((run) => run.map('m', queue, range(40), { concurrency: Infinity }))
+      await order.start(null, { id: 'r' })
+      expect(await untilStep(order, 'm', ({ sent }) => sent === 40)).not.toHaveProperty('concurrency')
+    }))
+
+  it.each([0, 1.5, '4', Number.NaN, -Infinity])('refuses the concurrency %s', (concurrency) =>
     inVirtualTime(async ({ play, twice }) => {
       const queue = twice()
       const { reason } = await play((run) => run.map('m', queue, [1], { concurrency } as never))

@@ -46,3 +46,35 @@ it.each(WORKFLOW_KINDS)('on %s, the releases take turns, and no row runs twice',
   expect(await effectsOf(today, { stopsAt: 'bill' })).toEqual(['index'])
   expect(await effectsOf(old)).toEqual(['bill'])
 })
+
+it.each(WORKFLOW_KINDS)(
+  'on %s, the last release loses no follow-up that waits behind an interrupted import',
+  async (kind) => {
+    const store = empty(kind)
+    const [old, today] = [new Process(NEWEST, store), new Process(TODAY, store)]
+    /** The last release imports three rows and stops. Today's producer then enqueues the file again. */
+    async function interruptAndEnqueue(name: string): Promise<void> {
+      await old.ask('add', name, [['file']])
+      await old.ask('importFile', name, { stopsAt: 'save 3' })
+      const answer = await today.ask('call', name, 'enqueue', 'new', { id: 'file', ifExists: 'again' })
+      expect(answer.status).toBe('enqueued')
+    }
+
+    // The last release may replace the interrupted import, as it always did. Either way, the new version runs whole, and runs last.
+    await interruptAndEnqueue('rows')
+    const { effects } = await old.ask('importFile', 'rows')
+    expect([each('save'), [...each('save', range(3, ROWS)), ...each('save')]]).toContainEqual(effects)
+    expect(await today.ask('call', 'rows', 'stats')).toMatchObject({ ready: 0, delayed: 0, claimed: 0, dead: 0 })
+
+    await interruptAndEnqueue('pages')
+    expect(await old.ask('call', 'pages', 'cancel', 'file')).toBe('cancelled')
+    expect(await today.ask('call', 'pages', 'stats')).toMatchObject({ ready: 0, delayed: 0, claimed: 0 })
+
+    // The checkpoint that the last release has stored reaches the follow-up rule of today's worker.
+    await interruptAndEnqueue('paged-parts')
+    expect((await today.ask('importFile', 'paged-parts')).effects).toEqual([
+      ...[...each('save', range(3, ROWS)), 'finish'],
+      ...[...each('save'), 'finish'],
+    ])
+  },
+)

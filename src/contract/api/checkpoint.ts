@@ -34,6 +34,9 @@ export function isCheckpoint(item: unknown): item is Checkpoint {
  * the checkpoint are done, the split of the next delivery gets `cursor`, and must continue with the item that followed the checkpoint.
  * If another item comes, the process warns. A requeued dead letter then starts from the beginning, because its file may have been edited.
  *
+ * On a queue with `perKey`, a long split may stop at any checkpoint to make room for another key, even at its last one. So the split must
+ * accept each cursor that it has yielded.
+ *
  * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint. A split without `resumable` stores no
  * checkpoint. The step after `mapParts` receives the last checkpoint as `payload.cursor`, with or without `resumable`.
  *

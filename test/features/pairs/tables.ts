@@ -15,6 +15,7 @@ import { RXJS_BUFFERS } from './rxjs-buffers.ts'
 import { SCHEDULES } from './schedules.ts'
 import { SPLITS } from './splits.ts'
 import { STEPS } from './steps.ts'
+import { TIME_SLICES } from './time-slices.ts'
 import { TIMES_TO_LIVE } from './time-to-live.ts'
 import { TIMEOUTS } from './timeouts.ts'
 import { TOPICS } from './topics.ts'
@@ -39,6 +40,7 @@ export const TABLES = {
   splits: SPLITS,
   steps: STEPS,
   ttlMs: TIMES_TO_LIVE,
+  'time-slices': TIME_SLICES,
   timeouts: TIMEOUTS,
   topics: TOPICS,
   waits: WAITS,

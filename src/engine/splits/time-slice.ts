@@ -1,0 +1,106 @@
+/**
+ * Lets a long resumable split give up its concurrency slot when all slots of its step are busy and other messages wait in the store.
+ *
+ * - A split that has just yielded a checkpoint stops reading. Its open parts finish, and its message is released without losing an attempt.
+ * - An array holds no file or connection, so it lends its slot to another key, and continues.
+ * - Any other split keeps its slot, because its next delivery would have to read the finished rows again.
+ *
+ * Decision 0089 has the reasons.
+ */
+import type { QueueStats } from '../../contract/driver/driver.ts'
+import type { AnyDelivery } from '../delivery/delivery.ts'
+import type { KeyGate } from '../lanes/shares/key-gate.ts'
+import { isFreeToRelease } from '../lanes/shares/key-line.ts'
+import type { Parts } from './parts.ts'
+
+/** A resumable split keeps its concurrency slot for at least this long, before it gives the slot to a waiting message. @limit A worker */
+const TIME_SLICE_MS = 5_000
+/** Each delivery repeats the set-up of its split, such as a download. So a time slice lasts at least this many times as long as that set-up. */
+const SET_UP_FACTOR = 10
+
+/** Whether a release in the middle of the split would repeat no earlier step, and could not lose the message. Call it before the split begins. */
+export function mayReleaseEarly(whole: AnyDelivery): boolean {
+  // A released message is the oldest one, so a full queue would drop it first.
+  return isFreeToRelease(whole) && whole.held.queue.settings?.limits.whenFull !== 'dropOldest'
+}
+
+export class TimeSlice {
+  /** Set when the split has given up its slot. Fulfils when the claim is over. Until then, no other message of its key starts. */
+  ending: Promise<void> | undefined
+  readonly #whole: AnyDelivery
+  readonly #gate: KeyGate<unknown>
+  readonly #parts: Parts
+  readonly #mayRelease: boolean
+  readonly #beganAt: number
+  /** When the split last asked the store whether other messages wait. */
+  #lookedAt = Number.NEGATIVE_INFINITY
+  /** When the split was asked for the first item of a page. `undefined` once that item has come. */
+  #pageAskedAt: number | undefined
+  /** How long the first item of the first page and of the latest page took. The difference is the set-up of the split. */
+  #firstPageMs: number | undefined
+  #laterPageMs = 0
+
+  constructor(whole: AnyDelivery, gate: KeyGate<unknown>, parts: Parts, mayRelease: boolean) {
+    this.#whole = whole
+    this.#gate = gate
+    this.#parts = parts
+    this.#mayRelease = mayRelease
+    this.#beganAt = this.#pageAskedAt = this.#now
+  }
+
+  /** Call it after each item of an array. The split must wait for a returned promise. */
+  onArrayItem(): Promise<void> | undefined {
+    return this.#isOver(TIME_SLICE_MS) ? this.#endIfOthersWait('lend') : undefined
+  }
+
+  /** Call it after each item of an iterator or a stream. */
+  onStreamItem(): void {
+    if (this.#pageAskedAt === undefined) return
+    const waitedMs = this.#now - this.#pageAskedAt
+    if (this.#firstPageMs === undefined) this.#firstPageMs = waitedMs
+    else this.#laterPageMs = waitedMs
+    this.#pageAskedAt = undefined
+  }
+
+  /** Call it after each checkpoint of an iterator or a stream. The split must wait for a returned promise. */
+  onCheckpoint(canResumeHere: boolean): Promise<void> | undefined {
+    this.#pageAskedAt ??= this.#now
+    const setUpMs = (this.#firstPageMs ?? 0) - this.#laterPageMs
+    const isDue = this.#mayRelease && canResumeHere && this.#isOver(Math.max(TIME_SLICE_MS, SET_UP_FACTOR * setUpMs))
+    return isDue ? this.#endIfOthersWait('release') : undefined
+  }
+
+  get #now(): number {
+    return this.#whole.held.queue.clock.now()
+  }
+
+  #isOver(sliceMs: number): boolean {
+    if (this.ending || !this.#gate.shares.areAllTaken) return false
+    return this.#now >= Math.max(this.#beganAt + sliceMs, this.#lookedAt + TIME_SLICE_MS)
+  }
+
+  async #endIfOthersWait(way: 'release' | 'lend'): Promise<void> {
+    const { held } = this.#whole
+    // A store that does not answer has its own warning, and the split then keeps its slot.
+    const stats = await held.queue.request((driver) => driver.stats(), { signal: held.signal }).catch(() => {})
+    this.#lookedAt = this.#now
+    if (!stats || !this.#hasOtherKeys(stats) || this.#parts.isDecided) return
+    if (way === 'lend') this.ending = this.#gate.onWait([this.#whole], held.whenOver())
+    else this.#release()
+  }
+
+  /** The next key gets the slot at once, while the open parts finish. */
+  #release(): void {
+    const { held, key } = this.#whole
+    const released = held.whenOver().then(() => this.#gate.releaseWaiting(key))
+    this.ending = this.#gate.onWait([this.#whole], released) ?? released
+    this.#parts.finishOpenParts()
+  }
+
+  /** Whether a free slot could get a message. The backlog of a key that already has a slot could not take another one. */
+  #hasOtherKeys({ paused, ready, limited, largestKeys = [] }: QueueStats): boolean {
+    const atWork = largestKeys.filter(({ key }) => this.#gate.wouldHold(key))
+    const ownBacklog = atWork.reduce((sum, backlog) => sum + backlog.ready, 0)
+    return !paused && ready > Math.max(limited, ownBacklog)
+  }
+}

@@ -49,8 +49,11 @@ export function passing(error: BackendError): BackendError {
   return error
 }
 
-/** A refused claim ends its consumer. So a refusal that may pass becomes an outage, which the consumer waits out. */
-export function asClaimError(error: MillraceError): MillraceError {
+/**
+ * Turns a refusal that may pass into an outage, which the engine waits out. Otherwise a refused claim would end its consumer, and a refused
+ * result would make its step run again.
+ */
+export function asOutageIfPassing(error: MillraceError): MillraceError {
   return passingErrors.has(error) ? new BackendUnavailableError(error.message, { cause: error }) : error
 }
 

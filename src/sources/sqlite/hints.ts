@@ -18,7 +18,7 @@ import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.ts'
 import { NEVER } from '../lifecycle/message.ts'
 import type { Connection } from './connection.ts'
 import type { Statements } from './database.ts'
-import { asBackendError, asClaimError, isBusy } from './errors.ts'
+import { asBackendError, asOutageIfPassing, isBusy } from './errors.ts'
 import { LogWatch } from './file/log-watch.ts'
 import { type QueueRow, SELECT_QUEUE } from './statements/queue-row.ts'
 import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.ts'
@@ -117,7 +117,7 @@ export class SqliteHints {
       const reason = asBackendError(error, this.connection.target.path)
       // A file that has never worked is a mistake in the setup, and not an outage.
       const hasWorked = this.#clockOffset !== undefined
-      if (!this.#isDown) this.#publishToAll({ kind: 'down', error: hasWorked ? asClaimError(reason) : reason })
+      if (!this.#isDown) this.#publishToAll({ kind: 'down', error: hasWorked ? asOutageIfPassing(reason) : reason })
       this.#isDown = true
     }
   }

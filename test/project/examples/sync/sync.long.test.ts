@@ -59,6 +59,7 @@ it.each(['redis', 'postgres'] as const)('on %s, a kill loses no mail, and no cur
   }
   expect(saves().length, 'no sync has started over').toBeLessThan(1.5 * ALL_MAILS)
   const badMails = await Array.fromAsync(sync.badMails.peek(), ({ payload }) => `${payload.account}/${payload.id}`)
-  expect(badMails.sort()).toEqual(ACCOUNTS.map((account) => `${account}/0`))
+  // A sync that is killed before it has stored any progress is replaced by the next request, which sets the bad mail aside once more.
+  expect(new Set(badMails)).toEqual(new Set(ACCOUNTS.map((account) => `${account}/0`)))
   expect(await sync.accounts.stats()).toMatchObject({ ready: 0, delayed: 0, claimed: 0, dead: 0 })
 })

@@ -4,10 +4,13 @@
  * Real time never jumps: otherwise a correction of the system clock could end all leases at once. Instants look like epoch
  * milliseconds. In a marble test, time comes from the test's scheduler.
  */
-import { setImmediate } from 'node:timers'
+import timers from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
 import type { Claim } from '../driver/driver.ts'
 import { defaultScheduler } from './default-scheduler.ts'
+
+/** Saved at load time, because fake timers replace the functions of `node:timers` too, and a CommonJS import would see that. */
+const { setImmediate, setTimeout: setRealTimeout } = timers
 
 /** The longest delay of a native timer. A longer delay takes several timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1
@@ -128,6 +131,12 @@ export function sleep(clock: Clock, ms: number, { signal, ...options }: SleepOpt
     const timer = clock.after(ms, onTime, options)
     signal?.addEventListener('abort', onAbort, { once: true })
   })
+}
+
+/** As `sleep`, but also resolves after `ms` of real time under fake timers that a test never advances. */
+export function sleepDespiteFakeTimers(clock: Clock, ms: number): Promise<void> {
+  if (clock !== REAL_CLOCK) return sleep(clock, ms)
+  return waitAtMost(clock, ms, new Promise((resolve) => setRealTimeout(resolve, ms)))
 }
 
 /** Polls: runs `work` every `ms`, until the timer is stopped. */

@@ -18,6 +18,24 @@ describe.concurrent('the tarball', () => {
     await Project.sharing('full').expectGuideToWork()
   })
 
+  it.each(WAYS_TO_LOAD)('forwards to another backend under the mock timers of Node, with %s', async (flag, load) => {
+    const program = `
+      const { Queue } = ${load}('millrace')
+      const { memoryBackend } = ${load}('millrace/memory')
+      const { mock } = ${load}('node:test')
+      async function main() {
+        mock.timers.enable()
+        const [from, to] = ['from', 'to'].map((name) => new Queue(name, { backend: memoryBackend() }))
+        for (let number = 0; number < 20; number += 1) {
+          await from.enqueue(number, { id: 'x', ifExists: 'again' })
+          await (await from.receive()).forward(to, number)
+        }
+        console.log(await to.size())
+      }
+      main()`
+    expect(await bare.run('node', flag, '--eval', program)).toBe('20\n')
+  })
+
   it.each(WAYS_TO_LOAD)('loads each entry without a client, with %s', async (flag, load) => {
     const lines = BARE_ENTRIES.map(
       (entry) => `if (Object.keys(${load}('${entry}')).length > 0) console.log('${entry}')`,

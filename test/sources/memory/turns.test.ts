@@ -25,8 +25,7 @@ it('a store still answers after fake timers have dropped their callbacks', async
   const queue = new Queue('q', { backend: memoryBackend() })
   await queue.size()
   await new Promise(setImmediate)
-  const fake = vi.spyOn(process.getBuiltinModule('node:timers/promises'), 'setImmediate')
-  fake.mockReturnValue(new Promise(() => {}))
+  const fake = vi.spyOn(process.getBuiltinModule('node:timers'), 'setImmediate').mockReturnValue(undefined)
   // The CommonJS build sees the fake without this call.
   syncBuiltinESMExports()
   await queue.enqueue(1).finally(() => {

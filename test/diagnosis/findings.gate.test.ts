@@ -117,6 +117,14 @@ it.each([2, 6, 12, 18])('a queue catches up %i s after one burst, such as a map'
   }),
 )
 
+it('a backlog without any arrivals is judged by all samples, so a lull in the last one does not make it healthy', () =>
+  scene({}, async ({ queue, send, work }) => {
+    await send(1_000)
+    let calls = 0
+    work(2, () => frames(++calls < 80 ? 100 : MINUTE))
+    expect(await watch(queue, 8)).toMatchObject([{ code: 'catching-up' }])
+  }))
+
 it.each([3, 15])('a queue falls behind between bursts that come each %i s, and outpace its workers', (seconds) =>
   scene({}, async ({ queue, send, work }) => {
     work(2, () => frames(100))

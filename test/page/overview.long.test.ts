@@ -90,5 +90,5 @@ it('shows the open runs of a paused workflow as paused', async () => {
   await tab.follow('2 paused', tab.get('table', 'Workflows'))
   await tab.sees('a Paused', tab.row('a'))
   await tab.press('Resume workflow')
-  await tab.sees('a Running', tab.row('a'))
+  await tab.sees('a Not started', tab.row('a'))
 })

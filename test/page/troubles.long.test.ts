@@ -245,7 +245,7 @@ it('a run whose only worker has died asks for a worker', async () => {
   const tab = await open(await serve(watched), 'workflows/order/runs/r')
   await tab.sees('is in attempt 1')
   kill()
-  await tab.sees(/No worker has taken the work.*Start a worker for this workflow/)
+  await tab.sees(/No worker has taken the work.*Start a worker for workflow order/)
 })
 
 it('a backlog is never healthy after its workers have died', async () => {

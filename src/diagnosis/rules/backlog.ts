@@ -66,8 +66,9 @@ function afterBurst(trend: Trend): Trend | undefined {
   const { samples } = trend
   if ((samples[0] as Sample).stats.oldestReadyAgeMs >= LONG_WAIT_MS) return undefined
   const hasArrivals = intervalsOf(trend).map(({ arrived }) => arrived > 0)
-  const end = hasArrivals.indexOf(false, hasArrivals.indexOf(true))
-  return end > 0 && !hasArrivals.includes(true, end) ? trendOf(samples.slice(end)) : undefined
+  const end = hasArrivals.lastIndexOf(true) + 1
+  const isOneBurst = end > 0 && hasArrivals.slice(hasArrivals.indexOf(true), end).every(Boolean)
+  return isOneBurst ? trendOf(samples.slice(end)) : undefined
 }
 
 function intervalsOf({ samples }: Trend): Traffic[] {

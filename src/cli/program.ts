@@ -9,6 +9,7 @@ import { addCopy } from './verbs/copy.ts'
 import { addDead } from './verbs/dead.ts'
 import { addDelete } from './verbs/delete.ts'
 import { addEnqueue } from './verbs/enqueue.ts'
+import { addFailedInputs } from './verbs/failed-inputs.ts'
 import { addKeyLimits } from './verbs/key-limits.ts'
 import { addLimit } from './verbs/limit.ts'
 import { addPeek } from './verbs/peek.ts'
@@ -44,6 +45,7 @@ const VERBS = [
   addKeyLimits,
   addRuns,
   addTimeline,
+  addFailedInputs,
   addFailed,
   addDelete,
   addSendAndPost,

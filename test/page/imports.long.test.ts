@@ -1,9 +1,12 @@
 /** The runs of one key, and the failed inputs of a map, in Chromium. */
-import { Workflow } from 'millrace/workflow'
-import { expect, it } from 'vitest'
+
+import type { Backend } from 'millrace'
+import { NonRetryableError, Task, Workflow } from 'millrace/workflow'
+import { expect, it, onTestFinished } from 'vitest'
 import { workOn } from '../support/diagnosis/shop.ts'
-import { onSqlite } from '../support/page/stores.ts'
+import { onServer, onSqlite } from '../support/page/stores.ts'
 import { NARROW, serve, useBrowser, WIDE } from '../support/page/tab.real-time.ts'
+import { range } from '../support/workflow/world.ts'
 
 const { open } = useBrowser()
 
@@ -23,4 +26,79 @@ it('finds the runs of a key, and keeps the key when the user chooses a state', a
   await tab.lists(tab.namesIn('Runs'), ['a-bad'])
   await tab.enter('Key of the runs', 'eve')
   await tab.sees(/No runs with the key .eve./)
+})
+
+/** Of 200 rows, the first ten have no name, and 60 later rows have no address. The run `r` reports, and then throws or returns. */
+async function importRows(backend: Backend, { throws = true } = {}) {
+  const world = { isRepaired: false, saved: [] as number[], reports: 0, mails: 0 }
+  const save = new Task<{ n: number; note: string }, void>('save', { backend })
+  const stop = new AbortController()
+  const working = save.work(
+    ({ payload: { n } }) => {
+      if (n < 10 && !world.isRepaired) throw new NonRetryableError(`row ${n} has no name`)
+      if (n >= 100 && n < 160 && !world.isRepaired) throw new NonRetryableError(`row ${n} has no <b>address</b>`)
+      world.saved.push(n)
+    },
+    { signal: stop.signal, concurrency: 16, onFailure() {} },
+  )
+  onTestFinished(async () => void (await Promise.all([working, stop.abort()])))
+  const imports = workOn(new Workflow('imports', { backend }), async (run) => {
+    const rows = range(200).map((n) => ({ n, note: '<i>secret</i>' }))
+    const ends = await run.mapSettled('rows', save, rows)
+    await run.do('report', () => void world.reports++)
+    await run.do('mail', () => void world.mails++)
+    if (throws && ends.some(({ state }) => state !== 'done')) throw new Error('some rows have failed')
+  })
+  await imports.start(null, { id: 'r' }).then(() => imports.outcome('r'))
+  return { imports, world }
+}
+
+it.each(['Redis', 'PostgreSQL'] as const)(
+  'groups, pages and retries the failed inputs of a map, on %s',
+  async (store) => {
+    const { backend, watched } = await onServer(store)
+    const { imports, world } = await importRows(backend)
+    const tab = await open(await serve(watched), 'workflows/imports/runs/r')
+    await tab.sees('retry the failed inputs of step rows')
+    await tab.page.locator('summary', { hasText: '70 failed inputs' }).click()
+    const [errors, inputs] = [tab.get('table', 'Errors of the failed inputs'), tab.get('table', 'Failed inputs')]
+    const showsIndexes = (indexes: number[]) => tab.lists(inputs.getByRole('rowheader'), indexes.map(String))
+    await tab.sees(/60 .*row # has no <b>address<\/b>.* 10 .*row # has no name/, errors)
+    await tab.sees('{"n":0,"note":"<i>secret</i>"}', inputs)
+    await showsIndexes([...range(10), ...range(40).map((n) => 100 + n)])
+    expect([...(await tab.flaws(WIDE, 'light')), ...(await tab.flaws(NARROW, 'dark'))]).toEqual([])
+    await tab.press('Next page')
+    await showsIndexes(range(20).map((n) => 140 + n))
+    await tab.press('Show only these', errors.getByRole('row').last())
+    await showsIndexes(range(10))
+
+    world.isRepaired = true
+    await tab.press('Retry failed inputs')
+    await tab.page.getByLabel(/Run .report. again/).check()
+    await tab.confirm('Retry 70 inputs')
+    await tab.sees('200 of 200 done')
+    expect((await imports.outcome('r')).state).toBe('done')
+    expect(world.saved.toSorted((a, b) => a - b)).toEqual(range(200))
+    expect(world).toMatchObject({ reports: 2, mails: 1 })
+  },
+)
+
+it('says that "Retry run" leaves the failed inputs alone', async () => {
+  const { backend, watched } = onSqlite()
+  await importRows(backend)
+  const tab = await open(await serve(watched), 'workflows/imports/runs/r')
+  await tab.press('Retry run')
+  await tab.confirm('Retry run')
+  await tab.sees('its failed inputs do not run again')
+})
+
+it('lists the failed inputs of a done run without a retry button, and hides their values with hidePayloads', async () => {
+  const { backend, watched } = onSqlite()
+  await importRows(backend, { throws: false })
+  const tab = await open(await serve(watched, { hidePayloads: true }), 'workflows/imports/runs/r')
+  await tab.page.locator('summary', { hasText: '70 failed inputs' }).click()
+  await tab.sees('row 3 has no name', tab.get('table', 'Failed inputs'))
+  const text = await tab.text()
+  expect(text).toContain('start a new run with them')
+  expect(text).not.toMatch(/secret|Retry failed inputs/)
 })

@@ -2,6 +2,7 @@ import { again } from './again.ts'
 import { closures } from './closures.ts'
 import { deploys } from './deploys.ts'
 import { errors } from './errors.ts'
+import { failedInputs } from './failed-inputs.ts'
 import { jobs } from './jobs.ts'
 import { keepOpen } from './keep-open.ts'
 import { keys } from './keys.ts'
@@ -32,5 +33,6 @@ export const CASES = Object.entries({
   ...again,
   ...keepOpen,
   ...keys,
+  ...failedInputs,
   ...operating,
 })

@@ -1,0 +1,98 @@
+/**
+ * Checks the options of `workflow.retry` before the request is stored, and predicts what the retry will do.
+ *
+ * A worker handles the request later, and cannot answer the caller. So the caller applies the retry to its own copy of the history.
+ */
+import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
+import { listOfNames } from '../errors.ts'
+import type { History } from '../stored/history.ts'
+import type { RetryRequest, RunRecord } from '../stored/record.ts'
+import { retryable } from '../stored/retryable.ts'
+import { hasEffects, hasMessages, isSuccess, type Step, withoutNumber } from '../stored/step.ts'
+import { failuresToRetry, stepsAfter } from './retry.ts'
+
+const MAX_SHOWN_NAMES = 10
+
+/**
+ * Rejects with an `InvalidOptionError` if a retry cannot do what the options ask for. Resolves to `'replaying'` if the run has failed
+ * steps, and the retry will run no step again.
+ */
+export async function checkRetry(
+  record: RunRecord,
+  { step, repeat }: Pick<RetryRequest, 'step' | 'repeat'>,
+  readHistory: () => Promise<History>,
+): Promise<'retrying' | 'replaying'> {
+  const isPlain = step === undefined && !repeat?.length
+  const isOfUndos = retryable(record) === 'undos'
+  if (isPlain && (isOfUndos || record.failedStep !== undefined)) return 'retrying'
+  if (isOfUndos) throw cannotRepeat(repeat?.[0] as string, [])
+  const history = await readHistory()
+  const failed = [...history.ended.values()].filter((each) => hasEffects(each) && !isSuccess(each)).map(nameOf)
+  if (step !== undefined) checkStep(history, step, failed, repeat)
+  const names = failuresToRetry(record, history, step)
+  const handled = failed.filter((name) => !names.includes(name))
+  history.add({ type: 'retried', names, at: 0 })
+  checkRepeat(history, repeat ?? [], handled)
+  return isPlain && handled.length > 0 && handled.length === failed.length ? 'replaying' : 'retrying'
+}
+
+function checkStep(history: History, step: string, failed: string[], repeat: readonly string[] | undefined): void {
+  const refusal = (why: string): Error =>
+    new InvalidOptionError(
+      'retry.step',
+      step,
+      'a step that can run again',
+      `cannot retry step ${describeValue(step)}: ${why}`,
+    )
+  if (!failed.includes(step)) throw refusal(`it has no failed input. The steps with failures are: ${listOf(failed)}`)
+  const later = stepsAfter(history, step).filter(({ kind }) => kind !== 'sleep')
+  // The calls of a loop that share a name get numbers, and the retry could not tell which result belongs to which call.
+  const numbered = history.allEnded.filter((each) => hasEffects(each) && each.name !== withoutNumber(each.name))
+  const ofLoops = new Set(numbered.map(({ name }) => withoutNumber(name)))
+  const names = [...new Set(later.map(({ name }) => withoutNumber(name)))]
+  const ofLoop = names.find((name) => ofLoops.has(name) && !repeat?.includes(name))
+  if (ofLoop !== undefined)
+    throw refusal(
+      `step ${describeValue(ofLoop)} began after it, and several calls have that name, so the run cannot keep their results. ` +
+        'If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs',
+    )
+  if (names.length > 0 && !repeat)
+    throw refusal(
+      `these steps began after it, and have seen its failures: ${listOf(names)}. ` +
+        'Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results',
+    )
+}
+
+/** With a misspelt name, the retry would keep the step, and the run could finish beyond repair. */
+function checkRepeat(history: History, repeat: readonly string[], handled: readonly string[]): void {
+  const repeatable = [...stepsBehindFailures(history), ...[...history.retried.values()].filter(hasMessages)]
+  // The name may be for a child run, whose steps this history lacks.
+  if (repeatable.some(({ kind }) => kind === 'workflow')) return
+  const allNames = new Set(history.allEnded.map(nameOf))
+  const known = repeatable.map(({ name }) => (allNames.has(withoutNumber(name)) ? withoutNumber(name) : name))
+  const unknown = repeat.find((name) => !known.includes(name))
+  if (unknown !== undefined) throw cannotRepeat(unknown, [...new Set(known)], handled.includes(unknown))
+}
+
+function cannotRepeat(name: string, known: readonly string[], isHandled = false): Error {
+  const why = isHandled
+    ? 'The function has handled its failure. To run its failed inputs again, pass it as "step"'
+    : `The failed jobs and the steps that began after the failure are: ${listOf(known)}`
+  const expected = 'a failed job, or a step that began after the failure'
+  return new InvalidOptionError('retry.repeat', name, expected, `cannot repeat ${describeValue(name)}. ${why}`)
+}
+
+function stepsBehindFailures({ passes }: History): Step[] {
+  const ofLastPass = passes
+    .slice(-1)
+    .flatMap(({ history, laterSteps }) => laterSteps.flatMap((name) => history.ended.get(name) ?? []))
+  return [...ofLastPass, ...passes.flatMap(({ setAside }) => [...setAside.values()])].filter(hasEffects)
+}
+
+function nameOf({ name }: Step): string {
+  return name
+}
+
+function listOf(names: readonly string[]): string {
+  return listOfNames(names, MAX_SHOWN_NAMES) || 'none'
+}

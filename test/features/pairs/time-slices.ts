@@ -2,6 +2,7 @@
 import { checkpoint, flatMapPayload, mapParts, mapPayload } from 'millrace'
 import { upTo, wait } from '../../support/pipelines.ts'
 import {
+  ABRUPT,
   AGAIN,
   at,
   atLeast,
@@ -18,6 +19,7 @@ import {
   elapsed,
   fails,
   handle,
+  hangs,
   inTurn,
   killedAt,
   later,
@@ -272,6 +274,16 @@ export const TIME_SLICES = [
       await serve([q.source({ until: 'idle' }), split(), save()]).ended
       return [count(succeeded), await counts(q)]
     }, [180, 'empty'])),
+
+  row('ending: an import that skips its finished rows after a stop reads them only once more', async () => {
+    const [q, { split }] = [await tenants(8), reader()]
+    await serve([q, split(), save(by({ 't0/0': hangs }))], ABRUPT).stopAt('42s')
+    for (const index of upTo(8)) await add(q, `other${index}`, 20)
+    const reading = reader()
+    const counted = flatMapPayload((file, delivery) => (file.startsWith('t0') ? reading : reader()).read(file, delivery), { resumable: true })
+    await serve([q.source({ until: 'idle' }), counted, save()]).ended
+    return reading.seen.rows
+  }, 20),
 
   row('ending: a crash at the end of a time slice loses no row', async () => {
     const [q, { split }] = [await tenants(9), reader()]

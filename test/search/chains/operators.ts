@@ -173,6 +173,7 @@ export const DOWNSTREAM: Record<string, Entry> = {
   delay: { of: () => rx.delay(10), lagMs: 10 },
   observeOn: { of: () => rx.observeOn(rx.asyncScheduler), lagMs: 1 },
   concatMap: { of: () => rx.concatMap(later), lagMs: 4 },
+  'slow concatMap': { of: () => rx.concatMap((result) => rx.of(result).pipe(rx.delay(25))), lagMs: 25 },
   'async mergeMap': { of: (n) => rx.mergeMap(later, n), lagMs: 4 },
   'an endless stream': { ...endless, lagMs: 0 },
   'a distant takeUntil': { of: () => rx.takeUntil(rx.timer(3_000_000)), lagMs: 0 },

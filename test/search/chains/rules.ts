@@ -13,6 +13,8 @@ const LEASE_MS = 30_000
 /** How long a stop may wait for the store. */
 const SETTLE_MS = 5_000
 const FLUSH_MS = 1_000
+/** How long a source pauses for an RxJS operator whose calls do not finish. */
+const MAX_PAUSE_MS = 30_000
 
 /** Returns the names of the rules that this outcome breaks. */
 export function faultsOf(plan: Plan, outcome: Outcome): string[] {
@@ -154,6 +156,7 @@ const RULES: Rules = {
       endsEarly && facts.handler?.isHidden && /may repeat for ever/,
       plan.hasKeys && /^MILLRACE_BLOCKED/,
       (plan.workMs >= LEASE_MS || names.includes('delay for longer than the grace')) && /nobody settles it/,
+      plan.ack === 'auto' && plan.workMs >= MAX_PAUSE_MS && /no call in an RxJS concatMap or mergeMap has finished/,
       isCancelled && facts.isHidden && /share\(\) or a custom Observable hides/,
     ].filter((pattern) => pattern instanceof RegExp)
     return warnings.every((text) => expected.some((pattern) => pattern.test(text)))

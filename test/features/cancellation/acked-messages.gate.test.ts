@@ -8,6 +8,9 @@ import { stopAt, upTo, wait } from '../../support/pipelines.ts'
 const HOUR_MS = 3_600_000
 const inVirtualTime = (test: (helpers: MarbleHelpers) => Promise<void>) => marbles(test, { maxFrames: 10 * HOUR_MS })
 
+/** Hides an operator in `rx.pipe`. The source then does not pause for it, and acks its whole backlog. */
+const hidden = (operator) => rx.pipe(rx.tap(rx.noop), operator)
+
 async function backlogOf({ testQueue, scheduler }: MarbleHelpers, count: number, jobMs: number) {
   const warnings: string[] = []
   const queue = testQueue<number>('', undefined, { onWarning: ({ message }) => void warnings.push(message) })
@@ -109,7 +112,7 @@ describe('a job of 90 minutes that acks first', () => {
 describe.each([
   ['delay', (job) => rx.pipe(rx.delay(10), mergeMap(job, 4))],
   ['observeOn', (job) => rx.pipe(rx.observeOn(rx.asyncScheduler, 10), mergeMap(job, 4))],
-  ['the mergeMap of RxJS', (job) => rx.mergeMap(handle(job), 4)],
+  ['a hidden mergeMap of RxJS', (job) => hidden(rx.mergeMap(handle(job), 4))],
 ])('when %s has let autoAck ack a backlog', (_, operatorOf) => {
   const dropped = (warnings: string[]) => warnings.flatMap((text) => /up to (\d+) acked/.exec(text)?.[1] ?? [])
 
@@ -134,6 +137,28 @@ describe.each([
       await wait(20_000)
       expect(dropped(warnings)).toEqual(['46'])
       expect(warnings).toHaveLength(1)
+    }))
+})
+
+describe('when autoAck pauses for the mergeMap of RxJS, which has one waiting message', () => {
+  it('a stop finishes each acked message', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, seen, warnings, job } = await backlogOf(helpers, 50, 3_000)
+      const options = { signal: stopAt(1_000), handleSignals: false }
+      await runWorker(pipe(queue.source({ autoAck: true }), rx.mergeMap(handle(job), 4)), options)
+      expect(seen).toEqual({ began: 5, done: 5, abortedAt: [] })
+      expect(await queue.stats()).toMatchObject({ ackedTotal: 5, ready: 45 })
+      expect(warnings).toEqual([])
+    }))
+
+  it('an unsubscribe counts that message', () =>
+    inVirtualTime(async (helpers) => {
+      const { queue, warnings, job } = await backlogOf(helpers, 50, 3_000)
+      const subscription = pipe(queue.source({ autoAck: true }), rx.mergeMap(handle(job), 4)).subscribe()
+      await wait(1_000)
+      subscription.unsubscribe()
+      await wait(20_000)
+      expect(warnings).toEqual([expect.stringContaining('up to 1 acked message ')])
     }))
 })
 
@@ -207,8 +232,8 @@ it.each([
 
 describe.each([
   ['a delay and mergeMap', (send) => [rx.delay(10), mergeMap(send, 1)]],
-  ['the concatMap of RxJS', (send) => [rx.concatMap(send)]],
-  ['handle', (send) => [rx.concatMap(handle(send))]],
+  ['a hidden concatMap of RxJS', (send) => [hidden(rx.concatMap(send))]],
+  ['a hidden handle', (send) => [hidden(rx.concatMap(handle(send)))]],
 ])('when map has replaced 20 acked messages before %s', (_, operatorsOf) => {
   async function stopped(helpers, sendMs: number) {
     const { queue, warnings } = await backlogOf(helpers, 20, 0)

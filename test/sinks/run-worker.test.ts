@@ -107,7 +107,7 @@ it.each([
 
 describe('a missing setting', () => {
   it.each([
-    ['timeoutMs', { perKey: {} }, { name: 'send' }, [/"send" has run for 60 s.*timeoutMs/]],
+    ['timeoutMs', { perKey: {} }, { name: 'send' }, [/"send" for message .* has run for 60 s.*timeoutMs/]],
     ['timeoutMs without reports', { perKey: {} }, { publishReports: false }, [/timeoutMs/]],
     ['nothing if that is set', {}, { timeoutMs: 300_000 }, []],
   ])('the worker names %s, once', (_, settings, options, expected) =>
@@ -120,7 +120,33 @@ describe('a missing setting', () => {
       expect(warnings).toEqual(expected.map((pattern) => expect.stringMatching(pattern)))
     }, MINUTES),
   )
+
+  it.each([
+    [{}, '24 hours'],
+    [{ maxLeaseMs: 600_000 }, '600 s'],
+  ])(
+    'the warning about a hanging call names its function, its message, and how long it keeps its slot (%o)',
+    (options, limit) =>
+      marbles(async ({ testQueue }) => {
+        const warnings: string[] = []
+        const queue = testQueue('', undefined, { onWarning: ({ message }) => warnings.push(message) })
+        await queue.enqueueAll(['quick', 'hanging', 'later'].map((id) => ({ id, payload: id })))
+        const sendMail = ({ id }) => wait(id === 'hanging' ? 100_000 : 10)
+        await queue.runWorker(sendMail, { ...options, concurrency: 2, signal: stopAt(101_000) })
+        expect(warnings).toEqual([expect.stringMatching(`"sendMail" for message "hanging".*slot for ${limit}`)])
+      }, MINUTES),
+  )
 })
+
+it('only the first warning about a failure advises onFailure', () =>
+  marbles(async ({ testQueue }) => {
+    const warnings: string[] = []
+    const queue = testQueue('', undefined, { onWarning: ({ message }) => warnings.push(message) })
+    await queue.enqueue('a')
+    const retry = { attempts: 3, delayMs: 61_000 }
+    await queue.runWorker(() => Promise.reject(new Error('boom')), { retry, signal: stopAt(125_000) })
+    expect(warnings.map((text) => text.includes('pass onFailure'))).toEqual([true, false, false])
+  }, MINUTES))
 
 it.each([
   [undefined, 0],

@@ -40,6 +40,7 @@ export class Warnings {
   readonly #turns: Turns = new Map()
   /** For each subject whose cause `sums` a fact: the sum that no warning has named yet. */
   readonly #unreported = new Map<string, number>()
+  readonly #givenAdvice = new Set<string>()
 
   constructor(
     queue: string,
@@ -66,8 +67,13 @@ export class Warnings {
 
   /** Warns whenever the last warning was. The caller limits the repeats. */
   warnNow(problem: Problem, event?: OwnEvent): void {
+    const [cause, facts] = problem
+    const { advice }: Cause = CAUSES[cause]
+    const newAdvice = advice?.(facts as never).filter((sentence) => !this.#givenAdvice.has(sentence)) ?? []
+    for (const sentence of newAdvice) this.#givenAdvice.add(sentence)
     const warning = eventOf(problem)
-    this.#send(warning, `${warning.code}:${problem[0]}`, event ?? warning)
+    const message = [warning.message, ...newAdvice].join(' ')
+    this.#send({ ...warning, message }, `${warning.code}:${cause}`, event ?? warning)
   }
 
   #onProblem(problem: Problem, event: OwnEvent): void {

@@ -26,7 +26,9 @@ export function countCall(
       repeated += 1
   outcomes.onCall(members.length || 1, repeated)
   timer.beginCall()
+  timer.held = members[0]?.held
   return ({ as, succeeded, errors }) => {
+    timer.held = undefined
     // An acked message never returns. To remember each one would cost more than all the rest of a report.
     for (const { held, root } of members) if (root.endedAs !== 'acked') visits.add(held.claim, indexesOf(held)[0] ?? 0)
     // `../recovery/cooldowns/refusal.ts` counts a `RetryAfter`.

@@ -12,6 +12,9 @@ export function warnOfMissingTimeouts({ options, sources }: Scope): void {
     const { runningMs, subject, outcomes } = meter
     if (runningMs < HANGING_MS || outcomes.timeoutMs !== undefined || warned.has(meter)) continue
     warned.add(meter)
-    sources[0]?.reporter.warn('no-timeout', { step: subject.name, runningMs })
+    const [oldest] = meter.working
+    const { claim, options: terms, reporter = sources[0]?.reporter } = oldest?.held ?? {}
+    const maxLeaseMs = terms?.hasDefaultMaxLease ? undefined : terms?.maxLeaseMs
+    reporter?.warn('no-timeout', { step: subject.functionName || subject.name, id: claim?.id, runningMs, maxLeaseMs })
   }
 }

@@ -10,6 +10,8 @@ export interface Cause {
   readonly isOfStore?: true
   /** Says what has happened, and what to do. */
   readonly text: (facts: never) => string
+  /** Sentences of general advice. A queue object appends each sentence only to the first warning that has it. */
+  readonly advice?: (facts: never) => readonly string[]
 }
 
 export type Causes = Readonly<Record<string, Cause>>

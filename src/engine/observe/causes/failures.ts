@@ -28,6 +28,8 @@ export interface MassFailure {
   readonly error: string
 }
 
+type FailureFacts = Failure & { readonly couldOutlast: boolean }
+
 type OfWaitingStep = Pick<Outage, 'id' | 'key' | 'step' | 'ms'>
 
 export const FAILURES = {
@@ -35,11 +37,13 @@ export const FAILURES = {
   attempt: {
     code: 'MILLRACE_FAILED',
     text: describeFailure,
+    advice: adviseOnFailure,
   },
   /** The call for a whole batch has failed. Event: `failed`. */
   batch: {
     code: 'MILLRACE_FAILED',
     text: describeFailure,
+    advice: adviseOnFailure,
   },
   /** Under `runWorker`, many new messages in a row have failed in one step, and not because of an outage. */
   'all-calls': {
@@ -51,12 +55,14 @@ export const FAILURES = {
   'last-attempt': {
     code: 'MILLRACE_DEAD_LETTER',
     text: describeFailure,
+    advice: adviseOnFailure,
   },
   /** `setAside` has moved a bad part to another queue. Event: `failed`. */
   'set-aside': {
     code: 'MILLRACE_DEAD_LETTER',
     per: 'setAsideTo',
     text: describeFailure,
+    advice: adviseOnFailure,
   },
   /** A payload does not decode. Event: `decode-failed`. */
   'decode-failed': {
@@ -159,14 +165,15 @@ function describeWait(isBug: boolean): string {
   return isBug ? 'waits for the fix of a bug' : 'waits out an outage'
 }
 
-function describeFailure(failure: Failure & { readonly couldOutlast: boolean }): string {
-  const { attempt, error, couldOutlast } = failure
+function describeFailure(failure: FailureFacts): string {
+  const { attempt, error } = failure
   const place = describePlace(failure)
-  const receiver = failure.step === undefined ? 'a sink such as runWorker, or subscribe to source.events' : 'the worker'
-  return (
-    `${describeWork(failure)} failed on attempt ${attempt}${place && ` ${place}`}: ${describeReason(error)}. ` +
-    `${describeNext(failure)} To handle failures yourself, pass onFailure to ${receiver}.${couldOutlast ? ` ${OUTLAST_ADVICE}` : ''}`
-  )
+  return `${describeWork(failure)} failed on attempt ${attempt}${place && ` ${place}`}: ${describeReason(error)}. ${describeNext(failure)}`
+}
+
+function adviseOnFailure({ step, couldOutlast }: FailureFacts): string[] {
+  const receiver = step === undefined ? 'a sink such as runWorker, or subscribe to source.events' : 'the worker'
+  return [`To handle failures yourself, pass onFailure to ${receiver}.`, ...(couldOutlast ? [OUTLAST_ADVICE] : [])]
 }
 
 function describeNext({ next, error, delayMs, setAsideTo }: Failure): string {

@@ -21,6 +21,16 @@ const WAYS_TO_SETTLE = {
 /** How user code has received a message. */
 export type Reader = keyof typeof WAYS_TO_SETTLE
 
+interface LongCall {
+  /** The `name` of the step, or else the name of its function or its operator. */
+  readonly step: string
+  /** The message, or the first message of a batch. A call for the result of an earlier handler has none. */
+  readonly id: string | undefined
+  readonly runningMs: number
+  /** `undefined` for the default. */
+  readonly maxLeaseMs: number | undefined
+}
+
 export const HANDLERS = {
   /**
    * Your code has received a message, and does not settle it. A pipeline must end in a handler, because a stage such as
@@ -102,12 +112,15 @@ export const HANDLERS = {
       `maxLeaseMs has aborted the handler of the settled message ${describeName(id)}, and its lane takes the next call. ` +
       'Long work must call delivery.progress(), or needs a larger maxLeaseMs.',
   },
-  /** A handler has timed out or lost its message, and has not ended within `graceMs`. Event: `given-up`. */
+  /**
+   * A handler has timed out or lost its message, and has not returned within `graceMs`. After `queue.cancel`, it has five minutes by
+   * default. Event: `given-up`.
+   */
   'given-up': {
     code: 'MILLRACE_GIVEN_UP',
     text: (work: OfMessage & { step?: string }) =>
-      `the handler of ${describeWork(work)} has not ended within graceMs, and may still run. ` +
-      `Its lane takes the next call. Pass ${work.step ? 'its signal' : 'delivery.signal'} on to the work.`,
+      `the handler of ${describeWork(work)} has ignored its aborted signal for too long, and may still run. ` +
+      `Its concurrency slot now takes the next call. Pass ${work.step ? 'its signal' : 'delivery.signal'} on to the work.`,
   },
   'runs-alone': {
     code: 'MILLRACE_RUNS_ALONE',
@@ -155,9 +168,10 @@ export const HANDLERS = {
   'no-timeout': {
     code: 'MILLRACE_STALLED',
     per: 'step',
-    text: ({ step, runningMs }: { step: string; runningMs: number }) =>
-      `a call of ${describeName(stepTitle(step))} has run for ${Math.round(runningMs / 1_000)} s. If that call hangs, it keeps its lane until maxLeaseMs. ` +
-      "Give the step a timeoutMs, and pass the delivery's signal to the call.",
+    text: ({ step, id, runningMs, maxLeaseMs }: LongCall) =>
+      `a call of ${describeName(stepTitle(step))}${id === undefined ? '' : ` for message ${describeName(id)}`} has run for ${Math.round(runningMs / 1_000)} s. ` +
+      `If the call hangs, it keeps its concurrency slot for ${maxLeaseMs === undefined ? '24 hours' : `${maxLeaseMs / 1_000} s`} (maxLeaseMs). ` +
+      'To end it sooner, set timeoutMs, and pass delivery.signal to the work.',
   },
   /** A signal has stopped each `runWorker` of the process, and a few seconds later the process still runs. */
   'no-exit': {

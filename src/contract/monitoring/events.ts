@@ -171,7 +171,7 @@ export type SourceEvent =
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
   /** The handler has shown no progress for the `maxLeaseMs` that you have set, which ends its lease. Without one, for an hour. */
   | { readonly type: 'stuck'; readonly id: string }
-  /** The handler has not ended within `graceMs` after its timeout, its `maxLeaseMs` or the loss of its message. Its lane takes the next call. */
+  /** The handler has not ended within `graceMs` after its timeout, its `maxLeaseMs` or the loss of its message. After `queue.cancel`, it has five minutes by default. Its lane takes the next call. */
   | { readonly type: 'given-up'; readonly id: string }
   /** The message has lost its lease twice, and may kill its process. The consumer holds nothing else while it runs. */
   | { readonly type: 'runs-alone'; readonly id: string }

@@ -17,8 +17,14 @@ export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
 
 /** Call this when a handler has returned. Says whether its result counts. An abort cannot have cut code short that has read no signal. */
 export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption): boolean {
+  if (areVoid(deliveries)) return false
   if (afterAbort === 'keep' || !deliveries.some(mayHaveCutCall)) return true
   return afterAbort !== 'discard' && !deliveries.some(mayBeUnfinished)
+}
+
+/** Whether all messages of a call were cancelled, and their grace period is over. The call's results must then not go downstream. */
+function areVoid(deliveries: Deliveries): boolean {
+  return deliveries[0]?.held.isVoid === true && deliveries.every(({ held }) => held.isVoid)
 }
 
 /** A step that its run has stopped never runs again. Its result counts, so that the run can undo the step. */
@@ -34,7 +40,7 @@ function mayBeUnfinished({ abortReason, isSignalRead, settled, held }: DeliveryH
  * use up the grace. A generator that has read its signal may have been cut short, so it does not complete.
  */
 export function mayGeneratorGoOn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, yields: number): boolean {
-  if (!deliveries.some(({ held }) => held.isHeld)) return false
+  if (!deliveries.some(({ held }) => held.isHeld) || areVoid(deliveries)) return false
   if (afterAbort) return afterAbort === 'keep'
   return (
     yields <= 1 &&

@@ -1,5 +1,5 @@
 import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
-import { HandlerTimeoutError } from '../../contract/errors/errors.ts'
+import { HandlerTimeoutError, MessageCancelledError } from '../../contract/errors/errors.ts'
 import { isolate } from '../../contract/runtime/background.ts'
 import type { Timer } from '../../contract/runtime/clock.ts'
 import { LazySignal } from '../async/lazy-signal.ts'
@@ -156,8 +156,9 @@ export class TimeLimit {
   #endGrace(error: HandlerTimeoutError): void {
     this.isGraceOver = true
     const { options, abortReason, reporter, claim } = this.#held
-    // Without a grace, not even a call that obeys its signal could end in time. An aborted claim has its own grace.
-    if (options.graceMs > 0 && !abortReason) reporter.emit({ type: 'given-up', id: claim.id })
+    // Without a grace, not even a call that obeys its signal could end in time. A shutdown or a lost lease has its own grace period.
+    const isGivenUp = !abortReason || abortReason instanceof MessageCancelledError
+    if (options.graceMs > 0 && isGivenUp) reporter.emit({ type: 'given-up', id: claim.id })
     for (const reject of this.#rejections) reject(error)
   }
 }

@@ -206,7 +206,7 @@ export const CANCELS = [
 
   row('repeating: the late return of a cancelled handler does not ack the next message of its id', async () => {
     const q = queue()
-    work8(q, by({ v1: deaf('10s'), v2: takes('20s') }))
+    work8(q, by({ v1: deaf('10s'), v2: takes('20s') }), { graceMs: 2 * SECOND })
     await put(q, 'a=v1')
     await cancelAt('5s', q).then(() => put(q, 'a=v2'))
     const [outcome, state] = [track(q.outcome('a')), await at('11s').then(() => states(q, 'a'))]

@@ -1,6 +1,7 @@
 /** Each feature that most programs use has a table, in which it meets the troubles that CONTRIBUTING.md lists. */
 import { PRIORITIES } from './ageing.ts'
 import { BATCHES } from './batches.ts'
+import { CANCELLED_HANDLERS } from './cancelled-handlers.ts'
 import { CANCELS } from './cancels.ts'
 import { CLOSURES } from './closures.ts'
 import { DEAD_LETTERS } from './dead-letters.ts'
@@ -25,6 +26,7 @@ import { WATCHERS } from './watchers.ts'
 export const TABLES = {
   ageing: PRIORITIES,
   batches: BATCHES,
+  'cancelled-handlers': CANCELLED_HANDLERS,
   cancels: CANCELS,
   closures: CLOSURES,
   'dead-letters': DEAD_LETTERS,

@@ -124,7 +124,7 @@ it.each([
     void queue.runWorker(refuse, { ...ofWorker, concurrency: 2, signal: stop.signal, handleSignals: false })
     await pass(5_000)
     const { advice } = await adviseOnMessage(backend, 'codes', 'a')
-    expect(advice.notes).toContainEqual(expect.stringMatching(`^Its ${limit} ends in 10 min, before this wait does`))
+    expect(advice.notes).toContainEqual(expect.stringMatching(`^Its ${limit} ends in 10 min, before this wait ends`))
     await pass(3_700_000)
     expect(await queue.get('a')).toMatchObject({ state: 'dead' })
     stop.abort()

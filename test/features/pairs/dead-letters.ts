@@ -1,5 +1,7 @@
 /** `deadLetter`, with its route and the requeue of a letter. */
-import { batch, deadLetter } from 'millrace'
+import { batch, deadLetter, filter, pipe } from 'millrace'
+import { wait } from '../../support/pipelines.ts'
+import { viewOf } from '../../support/workflow/world.ts'
 import {
   ABRUPT,
   AN_HOUR_LATER,
@@ -8,16 +10,18 @@ import {
   answer,
   answers,
   at,
+  atMost,
   before,
   by,
+  called,
   calls,
   callsBy,
   complaints,
   count,
   counts,
   deadLetters,
-  deaf,
   deaths,
+  doomed,
   down,
   end,
   fails,
@@ -31,9 +35,11 @@ import {
   inTurn,
   KEEP_OPEN,
   KEYED,
+  killedAt,
   later,
   letters,
   messages,
+  ms,
   named,
   names,
   ONCE,
@@ -47,6 +53,7 @@ import {
   row,
   SECOND,
   serve,
+  since,
   split,
   states,
   storeRow,
@@ -58,6 +65,15 @@ import {
   work,
   work8,
 } from './kit/index.ts'
+
+const rejects = (job) => job.deadLetter('rejected')
+const refusing = (bad: string) => ({
+  '~standard': {
+    version: 1,
+    vendor: 'test',
+    validate: (value) => (value === bad ? { issues: [{ message: 'bad' }] } : { value }),
+  },
+})
 
 /** A queue of single attempts that holds these messages, and a worker with a route. */
 async function routing(text: string, handler, rule = {}, options = {}) {
@@ -90,11 +106,84 @@ export const DEAD_LETTERS = [
     return [await callsBy('9s'), complaints()]
   }, ['x@0 x#2@1s', /Cannot read/]),
 
-  ...[[false, 'x', 'y'], [true, 'x y', '']].map(([all, ...expected]) =>
-    row(`failing: a NonRetryableError takes the route, and deadLetter() only under all (${all})`, async () => {
-      const { q, dlq } = await routing('x y', by({ x: fatal, y: deaf('1s', (job) => job.deadLetter('no')) }), { all }, { maxDeliveries: 3 })
-      return at('9s').then(async () => [await waiting(dlq), await letters(q)])
+  ...[false, true].map((all) =>
+    storeRow(`failing: a NonRetryableError and delivery.deadLetter() both move the message (all: ${all})`, async () => {
+      const [q, dlq] = [await holding('x y'), named('dlq')]
+      work(q, by({ x: fatal, y: rejects }), { deadLetter: { to: dlq, all } })
+      return q.idle().then(async () => [await waiting(dlq), await headers(dlq, 'reason'), await letters(q)])
+    }, ['x y', [/bad input/, 'rejected'], ''])),
+
+  row('failing: with when, delivery.deadLetter() leaves the dead letter in the source queue', async () => {
+    const { q, dlq } = await routing('x', rejects, { when: () => true })
+    return at('9s').then(async () => [await counts(dlq), await letters(q)])
+  }, ['empty', 'x']),
+
+  row('failing: a when without its own to uses the dead-letter queue of the pipeline', async () => {
+    const [q, dlq] = [await holding('x'), named('dlq')]
+    serve([q, deadLetter({ to: dlq }), deadLetter({ when: () => true }), handle(fails)])
+    return [await callsBy('9s'), await waiting(dlq), await letters(q)]
+  }, ['x@0', 'x', '']),
+
+  ...Object.entries({
+    'is full': async () => put(named('dlq', { limits: { maxLength: 1 } }), 'z').then(() => named('dlq')),
+    'is down': () => named('dlq', { backend: down('0', '50s', otherStore()) }),
+    'has another schema': () => named('dlq', { schema: refusing('x') }),
+  }).map(([trouble, open]) =>
+    row(`failing: a rejected message stays in the source queue if the dead-letter queue ${trouble}`, async () => {
+      const q = await holding('x')
+      work(q, rejects, { deadLetter: { to: await open() } })
+      return [await callsBy('1m'), await reasons(q)]
+    }, ['x@0', ['rejected']])),
+
+  ...[[false, '', 'x'], [true, 'x', '']].map(([all, ...expected]) =>
+    row(`failing: a payload that fails its schema moves only with all (all: ${all})`, async () => {
+      await holding('x')
+      const dlq = named('dlq')
+      work(queue({ schema: refusing('x') }), undefined, { deadLetter: { to: dlq, all } })
+      return at('9s').then(async () => [await waiting(dlq), await letters(queue())])
     }, expected)),
+
+  storeRow('ending: a message that crashes its worker in the last attempt moves without another call', async () => {
+    const [q, dlq] = [await holding('x', ONCE), named('dlq')]
+    const { kill } = doomed(() => work(queue({ leaseMs: 2 * SECOND }), hangs, { deadLetter: { to: named('dlq') } }))
+    await called().then(kill)
+    work(q, undefined, { deadLetter: { to: dlq } })
+    return q.outcome('x').then(async () => [order(), await waiting(dlq), await letters(q)])
+  }, ['x', 'x', '']),
+
+  row('ending: a poison message moves after its fifth crash, without a sixth call', async () => {
+    const [q, dlq] = [await holding('x'), named('dlq')]
+    for (const minute of [1, 2, 3, 4, 5]) await killedAt(`${minute}m`, () => work(queue(), hangs, { deadLetter: { to: named('dlq') } }))
+    work(q, undefined, { deadLetter: { to: dlq } })
+    return at('7m').then(async () => [count(), await waiting(dlq), await letters(q), deaths()])
+  }, [5, 'x', '', 'x']),
+
+  row('ending: a message that expires in an outage while no worker runs is moved by the next worker', async () => {
+    const { q, dlq, worker } = await routing('x', refused, {}, { ttlMs: 60 * SECOND })
+    await worker.stopAt('10s').then(() => at('1h'))
+    work(q, undefined, { deadLetter: { to: dlq } })
+    return at('61m').then(async () => [count(since(ms('10s'))), await waiting(dlq), await letters(q)])
+  }, [0, 'x', '']),
+
+  row('shapes: the dead letters of a filter move, and the filter waits for each move', async () => {
+    const [q, dlq] = [await holding('m1-150'), named('dlq', { backend: viewOf(otherStore(), (_, call) => wait(SECOND).then(call)) })]
+    serve([q, deadLetter({ to: dlq }), filter(() => false, { otherwise: 'dead-letter' }), handle()])
+    const { claimed } = await at('5s').then(() => q.stats())
+    return [claimed, await q.idle().then(() => counts(dlq)), await letters(q)]
+  }, [atMost(2), 'ready:150', '']),
+
+  row('shapes: delivery.deadLetter() in a loop moves the message', async () => {
+    const [q, dlq] = [await holding('x'), named('dlq')]
+    for await (const job of pipe(q.source({ until: 'empty' }), deadLetter({ to: dlq }))) await rejects(job)
+    return [await waiting(dlq), await letters(q)]
+  }, ['x', '']),
+
+  row('shapes: delivery.deadLetter() on a part moves the whole message', async () => {
+    const [q, dlq] = [queue(), named('dlq')]
+    await file(q, 'f1-3')
+    serve([q, deadLetter({ to: dlq }), split(), handle(by({ f2: rejects }))])
+    return at('9s').then(async () => [await waiting(dlq), await letters(q)])
+  }, ['f1-3', '']),
 
   row('failing: an error that when does not match leaves its letter in the queue', async () => {
     const { q, dlq } = await routing('x y', by({ x: answers(402), y: fails }), { when: (error) => error.cause?.status === 402 }, { maxDeliveries: 2 })

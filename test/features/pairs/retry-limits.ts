@@ -1,5 +1,6 @@
 /** `attempts` and `forMs`. `../retries/table-of-ends.gate.test.ts` crosses them with each kind of error. */
 import { batch, flatMapPayload, mapPayload, merge, pipe, retryInPlace } from 'millrace'
+import { wait } from '../../support/pipelines.ts'
 import {
   ABRUPT,
   AGAIN,
@@ -14,7 +15,10 @@ import {
   callsBy,
   count,
   counts,
+  deadLetters,
   deaths,
+  deploy,
+  endBy,
   fails,
   HOUR,
   handle,
@@ -30,6 +34,7 @@ import {
   MINUTE,
   ms,
   named,
+  names,
   ORDERED,
   order,
   put,
@@ -40,14 +45,24 @@ import {
   retries,
   row,
   SECOND,
+  schedules,
+  send,
   serve,
   skewed,
+  started,
   states,
   storeRow,
+  succeeded,
   takes,
+  task,
+  throws,
+  times,
+  undo,
   until,
+  warnings,
   work,
   work8,
+  workflow,
 } from './kit/index.ts'
 
 const attempts = (count: number) => ({ retry: { attempts: count } })
@@ -73,9 +88,99 @@ export const RETRY_LIMITS = [
     return [await callsBy('8h1s'), await reasons(q), deaths()]
   }, ['x@0', [/boom/], 'x']),
 
-  row('waiting: a bounded queue allows five attempts, and refuses a worker that asks for more', async () => {
-    return work(await holding('x', { limits: { maxLength: 10 } }), fails, attempts(8)).ended.catch(String)
-  }, /at most the 5.*maxDeliveries/),
+  ...Object.entries({ 'a plain queue': {}, 'a queue with maxLength': { limits: { maxLength: 10 } } }).map(([name, options]) =>
+    storeRow(`failing: attempts: 50 makes exactly 50 calls in ${name}`, async () => {
+      const q = await holding('x', options)
+      work(q, fails, { retry: { attempts: 50, baseMs: 0 } })
+      return q.idle().then(async () => [count(), count(({ delivery }) => delivery.attempt === 50), await deadLetters(q), deaths()])
+    }, [50, 1, [{ attempts: 50 }], 'x'])),
+
+  ...Object.entries({ 'a number': 10, 'a function': () => 10 }).map(([kind, limit]) =>
+    row(`waiting: a script with until: 'idle' makes all attempts of ${kind}`, async () => {
+      const q = await holding('x')
+      await serve([q.source({ until: 'idle' }), retries({ attempts: limit }), handle(fails)]).ended
+      return [last(), await letters(q), warnings()]
+    }, ['x#10@511s', 'x', ''])),
+
+  row("failing: the queue's explicit maxDeliveries limits a higher attempts", async () => {
+    const q = await holding('x', { maxDeliveries: 3 })
+    work(q, fails, attempts(10))
+    return [await callsBy('1h'), await letters(q)]
+  }, ['x@0 x#2@1s x#3@3s', 'x']),
+
+  row('failing: a backoff without a delay stays at zero after a thousand attempts', async () => {
+    const q = await holding('x')
+    work(q, fails, { retry: { attempts: 1_030, baseMs: 0 } })
+    return q.idle().then(() => last())
+  }, 'x#1030@0'),
+
+  row('ending: a ttlMs ends the retries before attempts: 50 does', async () => {
+    const q = await holding('x', { ttlMs: 10 * MINUTE, limits: { maxLength: 10 } })
+    work(q, fails, attempts(50))
+    return at('1h').then(async () => [lastAt(), await letters(q)])
+  }, ['@8m..10m', 'x']),
+
+  row('ending: a crash in attempt 30 of 50 is followed by attempt 31', async () => {
+    const [q, options] = [await holding('x'), { retry: { attempts: 50, baseMs: 0 } }]
+    await killedAt('1s', () => work(queue(), inTurn(...times(29, fails), hangs), options))
+    work(q, undefined, options)
+    return at('1m').then(async () => [last(), await states(q, 'x')])
+  }, ['x#31@30s..34s', 'done']),
+
+  row("shapes: a workflow's step gets the attempts of its task's worker", async () => {
+    const rows = task()
+    work(rows, fails, attempts(7))
+    const run = await started((run) => run.step('save', rows, 'x'))
+    return [await endBy('1h', run), last()]
+  }, [{ state: 'failed' }, 'x#7@63s']),
+
+  ...Object.entries({ 'a number': 10, 'a function': () => 10 }).map(([kind, limit]) =>
+    row(`shapes: the next occurrence of a schedule does not end the attempts of ${kind}`, async () => {
+      const [q, plans] = [queue(), schedules()]
+      await at('1s').then(() => plans.set('s', q, 'x', { everyMs: MINUTE, overlap: 'skip' }))
+      send(plans)
+      work(q, fails, attempts(limit))
+      return at('9m40s').then(() => last())
+    }, 'x#10@9m31s')),
+
+  ...[
+    ['a bug waits for its fix', 3, new TypeError('bad deploy'), ['done', 0]],
+    ['a bug uses the only attempt', 1, new TypeError('bad deploy'), ['failed', 1]],
+    ['a 500 uses an attempt', 3, Object.assign(new Error('http'), { status: 500 }), ['failed', 1]],
+  ].map(([rule, limit, error, expected]) =>
+    row(`deploys: in a step behind an undo, ${rule} under attempts: ${limit}`, async () => {
+      const shipments = task()
+      work(shipments, before('10m', throws(error)), attempts(limit))
+      const run = await started((run) => [undo(run, 'refund'), run.step('ship', shipments, 'x')][1])
+      return [(await endBy('1h', run)).state, count(/refund/)]
+    }, expected)),
+
+  row('deploys: ten minutes of a bug refund none of 20 orders under attempts: 3', async () => {
+    const [shipments, flow] = [task(), workflow()]
+    work8(shipments, before('10m', throws(new TypeError('bad deploy'))), attempts(3))
+    deploy(flow, (run) => [undo(run, 'refund'), run.step('ship', shipments, 'x')][1])
+    for (const id of names('r1-20')) await flow.start(null, { id }).then(() => wait(20 * SECOND))
+    return at('1h').then(() => [count(/refund/), count(succeeded)])
+  }, [0, 20]),
+
+  row('faces: get counts the attempts above the default', async () => {
+    const q = await holding('x', { limits: { maxLength: 10 } })
+    work(q, fails, { retry: { attempts: 50, baseMs: HOUR } })
+    return at('1s').then(() => q.get('x'))
+  }, { retries: { rule: 'attempts', attemptsLeft: 49 } }),
+
+  row('faces: isLastAttempt is true only in the last of 30 attempts', async () => {
+    const [q, lastAttempts] = [await holding('x'), []]
+    work(q, (job) => fails(job.isLastAttempt && lastAttempts.push(job.attempt)), { retry: { attempts: 30, baseMs: 0 } })
+    return q.idle().then(() => lastAttempts)
+  }, [30]),
+
+  row('deploys: a worker without attempts ends a retry that is past the default', async () => {
+    const q = await holding('x')
+    await work(q, fails, { retry: { attempts: 50, baseMs: SECOND, factor: 1 } }).stopAt('29.5s')
+    work(q, fails)
+    return at('1d').then(async () => [last(), await letters(q)])
+  }, ['x#31@30s', 'x']),
 
   row('waiting: a retry keeps its place before a backlog', async () => {
     work(await holding('x m1-20'), by({ x: inTurn(fails) }, takes('0.7s')), within('5s'))

@@ -42,8 +42,8 @@ const advanced = (job, fail) => Promise.resolve(job.advance(job.deliveryCount)).
 const DONE = {}
 /** `calls` is exact. `onFailure` hears of the letter between `from` and `to` minutes after the first call. */
 const dead = (calls: number | undefined, from?: number, to = from) => ({ isDead: true, calls, from, to })
-/** No worker was free in time. So the letter stays in its queue, and nobody hears of it. */
-const BY_STORE = { isDead: true, byStore: true }
+/** No worker was free in time. The store makes the dead letter, unless it can leave that to the next worker with a route. */
+const UNATTENDED = { ...dead(undefined, 12), isUnattended: true }
 const AT_LIMIT = dead(undefined, 9, 9.5)
 const NO_END = { attempts: DONE, forMs: DONE, ttlMs: DONE }
 
@@ -66,9 +66,9 @@ const WAYS = {
   'an uncounted requeue': { call: (job) => job.requeue({ delayMs: MINUTE, countAttempt: false }), ...NO_END },
   // The queue is paused from that minute until the trouble is over. So the retry was due in time, and is claimed too late.
   'a bug, then a pause': { call: bug, pauseAt: 5.5, says: /no template/, counts: true, attempts: dead(3, 2), forMs: dead(6, 12), ttlMs: dead(6, 12) },
-  'a 500, then a pause': { call: status(500), pauseAt: 5.5, says: /500/, isUnclear: true, attempts: dead(3, 2), forMs: dead(undefined, 12), ttlMs: BY_STORE },
+  'a 500, then a pause': { call: status(500), pauseAt: 5.5, says: /500/, isUnclear: true, attempts: dead(3, 2), forMs: dead(undefined, 12), ttlMs: UNATTENDED },
   // No call has reached the service, so the next one is no retry.
-  'an outage, then a pause': { call: down, pauseAt: 5.5, says: /fetch failed/, attempts: DONE, forMs: DONE, ttlMs: BY_STORE },
+  'an outage, then a pause': { call: down, pauseAt: 5.5, says: /fetch failed/, attempts: DONE, forMs: DONE, ttlMs: UNATTENDED },
   'a RetryAfter, then a pause': { call: later(MINUTE), pauseAt: 5.5, says: /retry/i, attempts: DONE, forMs: dead(6, 12), ttlMs: dead(6, 12) },
   // The first call comes 11 minutes after the enqueue. That time is no business of `forMs`.
   'a backlog, then a bug': { call: bug, backlog: 11, says: /no template/, attempts: dead(3, 2), forMs: dead(10, 9) },
@@ -205,10 +205,10 @@ async function check(shape, way, limit: string): Promise<void> {
 
   expect(state).toBe(shape.isStep ? 'failed' : 'dead')
   expect(reason).toMatch(way.says)
-  expect(routed).toEqual(shape.hasNoRoute || wanted.byStore ? [] : ['mail'])
+  expect(routed).toEqual(shape.hasNoRoute ? [] : ['mail'])
   expect(calls).toHaveLength(wanted.calls ?? calls.length)
   expect(calls.at(-1)).toBeLessThanOrEqual(LIMIT_MS + 2 * SECOND)
-  expect(heard).toHaveLength(wanted.from === undefined ? 0 : 1)
+  expect(heard).toHaveLength(wanted.from === undefined || (wanted.isUnattended && shape.hasNoRoute) ? 0 : 1)
   for (const minute of heard) expect(minute).toSatisfy((at) => at >= wanted.from && at <= wanted.to + 0.02)
 }
 

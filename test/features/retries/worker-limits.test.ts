@@ -211,23 +211,20 @@ describe('forMs', () => {
 
 describe('a limit that the queue cannot reach', () => {
   it.each([
-    [{ attempts: 26 }, {}],
-    [{ attempts: 4 }, { maxDeliveries: 3 }],
-    [{ attempts: 6 }, { limits: { maxLength: 10 } }],
-    [{ forMs: 72 * HOUR }, {}],
-    [{ forMs: HOUR, delayMs: SECOND }, {}],
-  ])('%o fails the worker of a queue with %o before its first claim', (retry, options) =>
+    [{ forMs: 72 * HOUR }, {}, 'retry.attempts'],
+    [{ forMs: HOUR, delayMs: SECOND }, {}, 'retry.attempts'],
+    [{ forMs: HOUR }, { maxDeliveries: 3 }, 'maxDeliveries'],
+  ])('%o fails the worker of a queue with %o before its first claim, and names %s', (retry, options, remedy) =>
     play(async (helpers) => {
       const { queue } = await numbers(helpers, 1, options)
       const error = await queue.runWorker(failing(), { ...until(MINUTE), retry }).catch((error) => error)
       expect(error).toBeInstanceOf(InvalidOptionError)
-      expect(error.message).toContain('maxDeliveries')
+      expect(error.message).toContain(remedy)
       expect(queue.inspect().messages).toMatchObject([{ state: 'ready', attempt: 1 }])
     }),
   )
 
   it.each([
-    ['is too high', () => 9, 'maxDeliveries'],
     ['is no number', () => 'three', 'retry.attempts'],
     ['is missing, because the function throws', () => JSON.parse('{'), 'JSON'],
   ])("a function's result that %s warns, and leaves the queue's attempts", (_, attempts, words) =>

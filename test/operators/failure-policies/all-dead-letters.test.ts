@@ -21,6 +21,8 @@ const schema = { '~standard': { version: 1, vendor: 'test', validate: isText } }
 const fails = () => Promise.reject(new Error('no'))
 const textOf = (body: unknown) => Buffer.from(body as Uint8Array).toString()
 
+const UNDECODABLE = ['a failed schema', 'bytes that do not decode']
+
 /** The body of a message, what the handler does with it, and a part of the reason. */
 const ENDS: Record<string, [body: string, handler: (delivery: Delivery<unknown>) => unknown, reason: string]> = {
   'delivery.deadLetter()': ['"a"', (delivery) => delivery.deadLetter('by hand'), 'by hand'],
@@ -62,14 +64,12 @@ describe.each(['one backend', 'two backends'])('deadLetter({ to, all: true }) on
       expect(enqueue).toHaveBeenCalledOnce()
     })
 
-    it.runIf(end !== 'a requeue of the last attempt')(
-      'leaves the dead letter in its own queue without the option',
-      async () => {
-        const { orders, wanted, to } = await setUp(body, {})
-        await drain(pipe(orders.source(), deadLetter({ to }), wanted, mergeMap(handler, 1)))
-        expect([await orders.stats(), await to.stats()]).toMatchObject([{ dead: 1 }, { ready: 0 }])
-      },
-    )
+    it('without the option, moves the message only if its payload can be decoded', async () => {
+      const { orders, wanted, to } = await setUp(body, {})
+      const moved = UNDECODABLE.includes(end) ? 0 : 1
+      await drain(pipe(orders.source(), deadLetter({ to }), wanted, mergeMap(handler, 1)))
+      expect([await orders.stats(), await to.stats()]).toMatchObject([{ dead: 1 - moved }, { ready: moved }])
+    })
 
     it('leaves the dead letter in its own queue, and warns, if the other queue is full', async () => {
       const { orders, wanted, to, onWarning } = await setUp(body, { limits: { maxLength: 1 } })

@@ -1,6 +1,6 @@
 /** The dashboard states nothing false about healthy work, and leaves out nothing that waits. Chromium shows it, while real workers run. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { consume, mapPayload, pipe } from 'millrace'
+import { consume, mapPayload, NonRetryableError, pipe } from 'millrace'
 import { Task, Workflow } from 'millrace/workflow'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { refuseOrders } from '../support/diagnosis/routed.ts'
@@ -137,6 +137,25 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await tab.sees('a Not started The run waits for a worker in this workflow', tab.row('a'))
     await tab.follow('a')
     await tab.sees(/Not started .*This run has not begun.*Start a worker for workflow order\./)
+  })
+
+  it('the list tells a done run with failed inputs from one without', async () => {
+    const { backend, watched } = await onServer(store)
+    const rows = taskOn(
+      backend,
+      'rows',
+      ({ payload }) => payload < 7 || Promise.reject(new NonRetryableError('no price')),
+    )
+    const imports = workflowOn(
+      backend,
+      'imports',
+      async (run, length) => void (await run.mapSettled('save', rows, range(length))),
+    )
+    for (const [id, length] of Object.entries({ whole: 7, partial: 10 }))
+      await imports.start(length, { id }).then(() => imports.outcome(id))
+    const tab = await open(await serve(watched), 'workflows/imports')
+    await tab.sees('partial Done 3 failed inputs', tab.row('partial'))
+    expect(await textOf(tab.row('whole'))).not.toContain('failed')
   })
 
   it('failed child runs lead to their parent, and a cancel is stated once', async () => {

@@ -49,6 +49,7 @@ export const RUN_STATES: Record<RunState | 'queued', Label> = {
 export function labelOfRun(run: RunSummary, isWorkflowPaused = false): Label {
   const { state, queued, outage, blocked, end } = run
   if (run.isDeletePending) return ['Deleting', 'note']
+  if (run.failedInputs) return ['Done', 'warning']
   if (blocked && !end) return ['Blocked', 'alarm']
   if (isWorkflowPaused && !end && !queued) return MESSAGE_STATES.paused
   if (outage && state === 'running') return [outage.isBug ? 'Waits for a fix' : 'In outage', 'warning']

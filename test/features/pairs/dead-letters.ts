@@ -21,7 +21,6 @@ import {
   counts,
   deadLetters,
   deaths,
-  doomed,
   down,
   end,
   fails,
@@ -145,10 +144,13 @@ export const DEAD_LETTERS = [
 
   storeRow('ending: a message that crashes its worker in the last attempt moves without another call', async () => {
     const [q, dlq] = [await holding('x', ONCE), named('dlq')]
-    const { kill } = doomed(() => work(queue({ leaseMs: 2 * SECOND }), hangs, { deadLetter: { to: named('dlq') } }))
-    await called().then(kill)
+    const backend = faulty()
+    work(queue({ backend, leaseMs: 2 * SECOND }), hangs, { deadLetter: { to: named('dlq', { backend }) } })
+    // To the store, a worker whose requests never arrive has crashed.
+    const crash = await called().then(() => backend.inject({ verb: '*', kind: 'hold-request', times: Number.POSITIVE_INFINITY }))
     work(q, undefined, { deadLetter: { to: dlq } })
-    return q.outcome('x').then(async () => [order(), await waiting(dlq), await letters(q)])
+    await q.outcome('x').finally(() => [crash.remove(), crash.release()])
+    return [order(), await waiting(dlq), await letters(q)]
   }, ['x', 'x', '']),
 
   row('ending: a poison message moves after its fifth crash, without a sixth call', async () => {

@@ -152,7 +152,7 @@ const RULES: Rules = {
       isCancelled && /^MILLRACE_RESULTS_CUT/,
       isCancelled && plan.ack !== 'last' && ACKED_WORK_CUT,
       endsEarly && /finished parts will run again/,
-      isCancelled && facts.handler?.isHandle && /has not ended within graceMs/,
+      isCancelled && facts.handler?.isHandle && /has ignored its aborted signal/,
       endsEarly && facts.handler?.isHidden && /may repeat for ever/,
       plan.hasKeys && /^MILLRACE_BLOCKED/,
       (plan.workMs >= LEASE_MS || names.includes('delay for longer than the grace')) && /nobody settles it/,

@@ -10,7 +10,8 @@ export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
 export interface OutlastOutagesOptions {
   /**
    * Returns true for further errors that may mean an outage, such as a full disk. Millrace treats them like a timeout, so a message that keeps failing
-   * while others succeed still uses up its attempts. If you are sure that the service is down, throw an `Outage`. Must be synchronous.
+   * while others succeed still uses up its attempts. Unlike a timeout, a matching error can wait for free under `retry.attempts` too.
+   * If you are sure that the service is down, throw an `Outage`. Must be synchronous.
    */
   readonly when?: (error: unknown) => boolean
   /**

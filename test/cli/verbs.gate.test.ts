@@ -23,7 +23,7 @@ describe('on sqlite', () => {
     const why = async (id: string) => (await millrace('why', url, 'orders', id)).out
     expect(await why('a')).toMatch(/^a died \d+ s ago: out of paper\nNext: .* retry \S+ orders a\n$/)
     expect(await why('b')).toMatch(
-      /^b has been with worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nIt has 24 attempts left: .*\nNext: .* retry \S+ orders b\n$/,
+      /^b has been with worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nUnless its worker sets other limits, it has 24 attempts left: .*\nNext: .* retry \S+ orders b\n$/,
     )
     expect(await why('d')).toMatch(/^d is number 2 in line\.\n/)
     expect(await millrace('why', url, 'orders', 'x')).toMatchObject({

@@ -63,7 +63,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
       '    Run CHILD is running, and waits for one step.',
       '      Step ship waits for queue ship.',
       '        Its oldest open message is ready, but its queue is paused.',
-      '        It has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
+      '        Unless its worker sets other limits, it has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
       `        Next: resume the queue: npx millrace resume ${shellWord(url)} ship`,
       "  Step 'a week' sleeps, and ends in 7 d.",
       '  Next: wait.',

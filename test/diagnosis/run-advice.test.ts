@@ -27,7 +27,7 @@ it('follows a run through its child to the message that holds it up', async () =
         expect.stringMatching(/^Run run-\S+ is running, and waits for one step\.$/),
         'Step ship waits for queue ship.',
         'Its oldest open message is ready, but its queue is paused.',
-        'It has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
+        'Unless its worker sets other limits, it has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
       ],
       remedy,
     },

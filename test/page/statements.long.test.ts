@@ -63,6 +63,21 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await tab.sees(/The backlog of \d+ messages shrinks/)
   })
 
+  it.each([2, 40])(
+    'the number of attempts is conditional until a worker with %i has reported a failure',
+    async (attempts) => {
+      const { backend, watched } = await onServer(store)
+      const queue = queueOf(backend)
+      await queue.enqueue('a', { id: 'a' })
+      const tab = await open(await serve(watched), 'queues/pay')
+      await tab.sees('Max attempts 25, unless a worker sets its own', tab.get('region', 'Settings'))
+      await tab.go('queues/pay/messages/a')
+      await tab.sees('Unless its worker sets other limits, it has 25 attempts left')
+      await consume(queue.source({ until: 'empty' }), fail, { retry: { attempts, delayMs: 600_000 }, onFailure() {} })
+      await tab.sees(new RegExp(`It has ${attempts - 1} attempts? left: its worker`))
+    },
+  )
+
   it('"Send message" claims no enqueue for a known id after a try while the store was down, and keeps the payload', async () => {
     const { backend, watched, network } = await onServer(store)
     const queue = queueOf(backend)

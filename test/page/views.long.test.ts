@@ -86,7 +86,10 @@ describe('one queue', () => {
     await tab.sees(/Finishes 0.* Arrivals 0.* For later 0/, tab.get('region', 'Rates'))
     expect(await tab.get('img', /^Chart/).count()).toBe(3)
     await tab.sees(/held-1 packer-1 {"step":"secret-progress"} 1 (.* ago|.*now)/, tab.get('table', 'Claims'))
-    await tab.sees(/Max attempts 7 Max backlog 500 messages/, tab.get('region', 'Settings'))
+    await tab.sees(
+      /Max attempts 7, unless a worker allows fewer Max backlog 500 messages/,
+      tab.get('region', 'Settings'),
+    )
 
     await tab.press('Pause queue')
     await tab.sees('queue is paused', tab.get('list', 'Findings'))

@@ -30,6 +30,27 @@ it.each([
   expect(why.advice.notes).toContainEqual(expect.stringMatching(note))
 })
 
+it.each([
+  [{}, /^Unless its worker sets other limits, it has 25 attempts left: by default/],
+  [{ ttlMs: HOUR }, /^Unless its worker sets other limits, it is retried until its ttlMs ends/],
+  [{ maxDeliveries: 7 }, /^Unless its worker allows fewer, it has 7 attempts left/],
+])('with %o, the advice says before the first failure that the worker has a say', async (options, note) => {
+  const backend = memoryBackend()
+  await using queue = new Queue('q', { backend, ...options })
+  await queue.enqueue('a', { id: 'a' })
+  expect((await adviseOnMessage(backend, 'q', 'a')).advice.notes).toEqual([expect.stringMatching(note)])
+})
+
+it('a requeued dead letter has lost the limits of its worker, so the advice is conditional again', async () => {
+  const backend = memoryBackend()
+  await using queue = new Queue('q', { backend })
+  await queue.enqueue('a', { id: 'a' })
+  const fail = () => Promise.reject(new Error('jammed'))
+  await consume(queue.source({ until: 'empty' }), fail, { ...quiet, retry: { attempts: 1 } })
+  await queue.deadLetters.requeue('a')
+  expect((await adviseOnMessage(backend, 'q', 'a')).advice.notes).toContainEqual(expect.stringMatching(/^Unless/))
+})
+
 it('promises no more attempts after the deadline', () => {
   const text = describeOutlook({ rule: 'ttlMs', attemptsLeft: 20, deadlineAt: HOUR }, HOUR + 4_000)
   expect(text).toBe('Its deadline passed 4 s ago, so it gets no attempt after its 5th.')

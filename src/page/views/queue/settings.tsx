@@ -14,7 +14,10 @@ export function Settings({ settings, trimmed }: { settings: SharedSettings; trim
     <Card title="Settings">
       <Facts
         facts={[
-          ['Max attempts', count(maxDeliveries)],
+          [
+            'Max attempts',
+            `${count(maxDeliveries)}, unless a worker ${settings.hasDefaultMaxDeliveries ? 'sets its own' : 'allows fewer'}`,
+          ],
           ['Max backlog', room.join(', ') || noLimit],
           [
             'When full',

@@ -308,6 +308,31 @@ export const RECIPES: Record<string, Recipe> = {
     payloads: FILES,
     effects: NUMBERS,
   },
+  'a sync that stores its cursor': {
+    page: 'manual/sync',
+    from: 'async function* listMails(account: string',
+    until: 'console.log',
+    within: '{ const runWorker = runUntilSignal; $ }',
+    queue: 'accounts',
+    names: ({ queue, call, effects }, { testQueue }) => ({
+      BadMail: BadRow,
+      backend: queue.backend,
+      badMails: testQueue(''),
+      listIds: (_, cursor) => ({ ids: upTo(11).slice(cursor, cursor + 4), next: cursor + 4, hasMore: cursor + 4 < 11 }),
+      // The last mail of each account is empty.
+      getTexts: (account, ids) => ids.map((id) => FILES[account][id]),
+      table: { set: (_, text) => call(text) },
+      cursors: {
+        get() {},
+        set: (account, cursor) =>
+          effects.add(
+            `${FILES[account].filter((mail) => effects.has(mail)).length} mails of ${account} before ${cursor}`,
+          ),
+      },
+    }),
+    payloads: upTo(4),
+    effects: [...NUMBERS, ...upTo(4).map((account) => `10 mails of ${account} before 12`)],
+  },
   'a split into a queue': {
     page: 'manual/splits',
     from: 'const split = pipe(files',

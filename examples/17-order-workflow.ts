@@ -3,7 +3,7 @@ import { memoryBackend } from 'millrace/memory'
 import { Task, Workflow } from 'millrace/workflow'
 
 interface Payment {
-  readonly key: string
+  readonly order: string
   readonly cents: number
 }
 
@@ -22,10 +22,15 @@ const orders = new Workflow<Order, string[]>('order', { backend })
 const shutdown = new AbortController()
 const { signal } = shutdown
 
-const paid = new Set<string>()
+/** The bank: the order of each payment, by its idempotency key. */
+const paid = new Map<string, string>()
 
-function payBack({ key, cents }: Payment): void {
-  if (paid.delete(key)) console.log(`refunded the payment of ${cents}`)
+function payBack({ order, cents }: Payment): void {
+  for (const [key, paidOrder] of paid) {
+    if (paidOrder !== order) continue
+    paid.delete(key)
+    console.log(`refunded the payment of ${cents}`)
+  }
 }
 
 function sendParcel(city: string): string {
@@ -34,7 +39,8 @@ function sendParcel(city: string): string {
 }
 
 const workers = [
-  charge.runWorker(({ payload }) => void paid.add(payload.key), { signal }),
+  // The id of a step's message is the same in each attempt, so it serves as the idempotency key.
+  charge.runWorker(({ id, payload }) => void paid.set(id, payload.order), { signal }),
   ship.runWorker(({ payload }) => sendParcel(payload), {
     concurrency: 8,
     retry: { baseMs: 10 },
@@ -44,7 +50,7 @@ const workers = [
   refund.runWorker(({ payload }) => payBack(payload), { signal }),
   orders.runWorker(
     async (run, { cents, parcels }) => {
-      const payment = { key: run.uuid(), cents }
+      const payment = { order: run.id, cents }
       run.undo('refund', refund, payment)
       await run.step('charge', charge, payment)
       return run.map('ship', ship, parcels)

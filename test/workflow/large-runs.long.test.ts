@@ -42,6 +42,16 @@ describe('a run refuses', () => {
       expect([reason, log]).toEqual([expect.stringMatching(/"large#270" of run "r".*maxHistoryBytes/), ['undo']])
     }))
 
+  it('a mapSettled beyond 256 MiB of history, which rejects instead of failing each input', () =>
+    inVirtualTime(async ({ play, twice }) => {
+      const queue = twice()
+      const { reason } = await play(async (run) => {
+        for (const _ of range(269)) await run.do('large', () => 'x'.repeat(1e6))
+        return run.mapSettled('rows', queue, [1, 2])
+      })
+      expect(reason).toMatch(/"rows" of run "r".*maxHistoryBytes/)
+    }))
+
   it('value 1,001 while no step has taken the others', () =>
     inVirtualTime(async ({ flow }) => {
       const order = flow((run) => run.waitFor('go'))

@@ -206,6 +206,17 @@ export const STEPS = [
     return [await endBy('5s', { flow }), mostAtOnce()]
   }, [{ result: [1, 2, 3] }, 1]),
 
+  row('failing: inputs that wait for a service give up the slots of their map, and return after the others', async () => {
+    const labels = served(by({ a: before('90s', refused, upper), b: before('90s', refused, upper) }, upper))
+    const run = await mapping(labels, { concurrency: 2 })
+    return [await at('80s').then(() => order(/c|d/)), await endBy('3m', run)]
+  }, ['c d', ALL_DONE]),
+
+  row('bad input: an input of mapSettled that cannot be stored fails alone', async () => {
+    const labels = served()
+    return [await endBy('1s', await started((run) => run.mapSettled('m', labels, ['a', Number.NaN, 'c']))), order()]
+  }, [{ result: [{ state: 'done' }, { state: 'failed', reason: /NaN/ }, { state: 'done' }] }, 'a c']),
+
   row('size: a result that is too large fails its input without a retry', async () => {
     const labels = served(by({ b: () => 'x'.repeat(2 ** 21) }))
     return [await endBy('1m', await started((run) => run.mapSettled('m', labels, ['a', 'b']))), order()]

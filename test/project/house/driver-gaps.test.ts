@@ -47,6 +47,8 @@ it('only a caller whose other work depends on a verb asks for it', () => {
     'forward.ts',
     // A worker opens no second driver to look for the mark of a copy.
     'open-queue.ts',
+    // A map parks no input whose delay it could not end.
+    'parking.ts',
     // A worker reads no settings for its buffered messages.
     'recheck.ts',
     // An unknown list of paused keys is not an empty one.

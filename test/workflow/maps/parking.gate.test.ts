@@ -1,10 +1,15 @@
 /** When the inputs in all slots of a bounded map wait out an outage, they give up their slots to the next inputs. */
 import type { Delivery, QueueOptions } from 'millrace'
 import type { MapOptions } from 'millrace/workflow'
+import { asyncScheduler } from 'rxjs'
 import { describe, expect, it } from 'vitest'
-import { HOUR, MINUTE, now, refused } from '../../features/service-outages/workflows/shop.ts'
-import { aborted, all, DAY, inVirtualTime, range, until, type World, wait } from '../../support/workflow/world.ts'
+import { aborted, all, DAY, inVirtualTime, range, until, viewOf, World, wait } from '../../support/workflow/world.ts'
 import { statesOf } from './desk.ts'
+
+const MINUTE = 60_000
+const HOUR = 60 * MINUTE
+const now = () => asyncScheduler.now()
+const refused = () => Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' })
 
 interface Crawl {
   readonly pages?: number
@@ -175,6 +180,26 @@ describe('a parked input', () => {
       expect(returned).toEqual(Array(4).fill([true, 'k', 3, 'b', 'row 7']))
     }))
 })
+
+it.each([
+  ['is claimed', 500],
+  ['ends', 5_000],
+])('an input that %s just before its copy is stored runs only once', (_, lateMs) =>
+  inVirtualTime(async ({ backend: store }) => {
+    let isDown = true
+    const backend = viewOf(store, async (verb, call, [batch]) => {
+      if (verb !== 'enqueue' || !isDown || !batch[0].headers?.['millrace-parked']) return call()
+      isDown = false
+      await queue.retry(batch[0].id)
+      return wait(lateMs).then(call)
+    })
+    const world = new World(backend)
+    const { seen, queue, end } = await crawl(world, { fetch: () => isDown && Promise.reject(refused()) })
+    expect((await end()).states).toEqual(Array(20).fill('done'))
+    await wait(8 * DAY).finally(() => world.stop())
+    expect(seen.fetched.toSorted((a, b) => a - b)).toEqual(range(20))
+  }),
+)
 
 describe('an input keeps its slot', () => {
   const afterOneError = (delivery: Delivery<number>) =>

@@ -1,0 +1,108 @@
+/**
+ * Chooses the seeds of `run.uuid()`, so that a UUID stays with its step through a retry. Decision 0091 has the reasons.
+ *
+ * Until a retry, the seed of a UUID is the number of UUIDs that the function has drawn before it. After a retry, the function may draw
+ * more or fewer UUIDs on its way to a step, so counting would give Bob the idempotency key of Eve:
+ *
+ *     first pass    0, pay Ada ✓   check Bob ✗                1, pay Eve ✓
+ *     second pass   0, pay Ada ✓   check Bob ✓, new, pay Bob   1, pay Eve
+ *
+ * So a draw is identified by its call site and its *owner*: the next step with effects that the function calls. The owner is not known
+ * yet when `run.uuid()` must return. A draw therefore guesses from the step whose end has led to it. If the owner proves the guess wrong,
+ * `runs/resume.ts` replays the function with the corrected seeds, before any step begins.
+ */
+import { type CallSite, isSameCallSite } from './stack.ts'
+
+interface Draw {
+  /** The number of draws before this one in its pass. */
+  readonly index: number
+  readonly site: CallSite
+  /** The name of the step whose end has led to the draw. */
+  readonly cause: string
+  /** The draw of an earlier pass that has the same cause and call site. */
+  readonly guess: Draw | undefined
+  seed: string
+  /** The name of the owner, without its number. */
+  owner?: string
+  /** How many UUIDs were drawn together at this call site, as in `rows.map(() => run.uuid())`. */
+  size?: number
+  /** The function has awaited something between the draw and its owner, so the owner may belong to a parallel path. */
+  isDetached?: boolean
+}
+
+export class Uuids {
+  readonly draws: Draw[] = []
+  /** The function has got a UUID that it must not use. */
+  hasGuessedWrong = false
+  /** A list of UUIDs has another length than before the retry, so none of its UUIDs could be matched. */
+  isInDoubt = false
+  readonly #settled: readonly Draw[]
+  /** The passes before this one that have begun steps after their failure. */
+  readonly #earlier: readonly Uuids[]
+  /** The draws of those passes that this pass has not matched, by their causes and by their owners. */
+  readonly #unmatched = new Map<string, Set<Draw>>()
+  readonly #ownerless: Draw[] = []
+
+  /** `earlier` is empty if the seeds are only counted. `settled` has the draws of a replay of this pass that has guessed wrong. */
+  constructor(earlier: readonly Uuids[], settled: readonly Draw[] = []) {
+    this.#settled = settled
+    this.#earlier = earlier
+    const latestBySeed = new Map(earlier.flatMap(({ draws }) => draws).map((draw) => [draw.seed, draw]))
+    for (const draw of latestBySeed.values()) this.#offer(draw)
+  }
+
+  /** Returns the seed of the next UUID. */
+  draw(site: CallSite, cause = ''): string {
+    const index = this.draws.length
+    const guess = this.#take(keysOf({ cause })[0], site)
+    const seed = this.#settled[index]?.owner === undefined ? this.#seedOf(index, guess) : this.#settled[index].seed
+    const draw = { index, site, cause, guess, seed }
+    this.draws.push(draw)
+    this.#ownerless.push(draw)
+    return seed
+  }
+
+  /**
+   * Checks the guesses of the draws that precede a call. `owner` is empty at the end of the function. A step that `repeats` may have
+   * one name in all rounds of a loop, so only the cause can identify its draws.
+   */
+  assignTo(owner: string, cause = '', repeats = false): void {
+    const originOf = (draw: Draw): string => [draw.cause, ...draw.site.map(({ at }) => at)].join()
+    for (const list of Map.groupBy(this.#ownerless.splice(0), originOf).values())
+      for (const draw of list)
+        this.#check(Object.assign(draw, { owner, size: list.length, isDetached: draw.cause !== cause }), repeats)
+  }
+
+  #check(draw: Draw, repeats: boolean): void {
+    const { index, site, guess, owner, size } = draw
+    if (guess?.size === size && (guess?.isDetached || guess?.owner === owner)) return
+    if (guess) this.#offer(guess)
+    this.isInDoubt ||= guess !== undefined && guess.size !== size
+    const seed = this.#seedOf(index, repeats ? undefined : this.#take(keysOf(draw)[1], site))
+    // A seed is corrected only once, so that the replays come to an end even if the function's path depends on its UUIDs.
+    if (seed === draw.seed || this.#settled[index]?.owner !== undefined) return
+    draw.seed = seed
+    this.hasGuessedWrong = true
+  }
+
+  /** A new seed is the plain count wherever that is free, because a worker of 0.19.0 only counts. */
+  #seedOf(index: number, match: Draw | undefined): string {
+    const isTaken = this.#earlier.some(({ draws }) => index < draws.length)
+    return match?.seed ?? (isTaken ? `${index}.${this.#earlier.length}` : `${index}`)
+  }
+
+  #offer(draw: Draw): void {
+    for (const key of keysOf(draw)) this.#unmatched.getOrInsertComputed(key, () => new Set()).add(draw)
+  }
+
+  #take(key: string, site: CallSite): Draw | undefined {
+    const candidates = this.#unmatched.get(key)?.values()
+    const found = candidates?.find((each) => isSameCallSite(each.site, site))
+    if (found) for (const each of keysOf(found)) this.#unmatched.get(each)?.delete(found)
+    return found
+  }
+}
+
+function keysOf({ cause, owner, size }: Pick<Draw, 'cause' | 'owner' | 'size'>): [byCause: string, byOwner: string] {
+  return [`after ${cause}`, `${size} for ${owner}`]
+}

@@ -1,6 +1,6 @@
 import { NonRetryableError, Task, Workflow } from 'millrace/workflow'
 import { expect, it } from 'vitest'
-import { millrace, openStore, paste } from '../support/cli/in-process.ts'
+import { millrace, openStore } from '../support/cli/in-process.ts'
 import { workOn } from '../support/diagnosis/shop.ts'
 
 const ROWS = ['ada', '', 'b\u001bob 1', 'cy', 'bob 2']
@@ -30,24 +30,16 @@ async function failedImport() {
   return { imports, reports, saveThree, onRun }
 }
 
-it('failed-inputs groups the inputs by error, pages through them, and filters by a group', async () => {
+it('failed-inputs groups the inputs by error, and pages through them', async () => {
   const { onRun } = await failedImport()
-  const { out } = await onRun('failed-inputs', '--limit', '2')
-  expect(out).toMatch(/^INPUTS +ERROR\n +2 .*no address in row #\n +1 .*no name\n\n/)
+  const { out } = await onRun('failed-inputs', 'rows', '--limit', '2')
+  expect(out).toMatch(/^INPUTS +FIRST INDEX +ERROR\n +2 +2 .*no address in row #\n +1 +1 .*no name\n\n/)
   expect(out).toMatch(/\n +1 +"" .*no name\n +2 +"b\\u001bob 1" .*row 2\n\n.*add --from 4\.\n$/)
-  expect((await onRun('failed-inputs', '--from', '4')).out).toMatch(/^INDEX +VALUE +ERROR\n +4 +"bob 2" .*row 4\n$/)
-  const chosen = await onRun('failed-inputs', '--error', 'NonRetryableError: no address in row #', '--json')
-  expect(JSON.parse(chosen.out)).toMatchObject({
-    step: 'rows',
-    count: 3,
-    inputs: [{ index: 2 }, { index: 4, input: 'bob 2' }],
-  })
-  expect(await onRun('failed-inputs', '--step', 'typo')).toMatchObject({ code: 1, out: '' })
-})
-
-it('the timeline names the command that lists the failed inputs', async () => {
-  const { onRun } = await failedImport()
-  expect((await paste((await onRun('timeline')).out)).out).toContain('"bob 2"')
+  const next = await onRun('failed-inputs', 'rows', '--from', '4')
+  expect(next.out).toMatch(/^INDEX +VALUE +ERROR\n +4 +"bob 2" .*row 4\n$/)
+  const { inputs } = JSON.parse((await onRun('failed-inputs', 'rows', '--json')).out)
+  expect(inputs).toMatchObject([1, 2, 4].map((index) => ({ index, input: ROWS[index] })))
+  expect(await onRun('failed-inputs', 'typo')).toMatchObject({ code: 1, out: '' })
 })
 
 it('a plain retry says that it leaves the failed inputs alone, and retry --step needs a choice about later steps', async () => {

@@ -61,7 +61,7 @@ it.each(['Redis', 'PostgreSQL'] as const)(
     const tab = await open(await serve(watched), 'workflows/imports/runs/r')
     await tab.sees('retry the failed inputs of step rows')
     await tab.page.locator('summary', { hasText: '70 failed inputs' }).click()
-    const [errors, inputs] = [tab.get('table', 'Errors of the failed inputs'), tab.get('table', 'Failed inputs')]
+    const [errors, inputs] = [tab.get('table', 'Errors'), tab.get('table', 'Failed inputs')]
     const showsIndexes = (indexes: number[]) => tab.lists(inputs.getByRole('rowheader'), indexes.map(String))
     await tab.sees(/60 .*row # has no <b>address<\/b>.* 10 .*row # has no name/, errors)
     await tab.sees('{"n":0,"note":"<i>secret</i>"}', inputs)
@@ -69,8 +69,8 @@ it.each(['Redis', 'PostgreSQL'] as const)(
     expect([...(await tab.flaws(WIDE, 'light')), ...(await tab.flaws(NARROW, 'dark'))]).toEqual([])
     await tab.press('Next page')
     await showsIndexes(range(20).map((n) => 140 + n))
-    await tab.press('Show only these', errors.getByRole('row').last())
-    await showsIndexes(range(10))
+    await tab.press('Previous page')
+    await tab.sees('row 0 has no name', inputs)
 
     world.isRepaired = true
     await tab.press('Retry failed inputs')

@@ -27,8 +27,9 @@ export async function checkRetry(
   if (isPlain && (isOfUndos || record.failedStep !== undefined)) return 'retrying'
   if (isOfUndos) throw cannotRepeat(repeat?.[0] as string, [])
   const history = await readHistory()
-  const failed = [...history.ended.values()].filter((each) => hasEffects(each) && !isSuccess(each)).map(nameOf)
-  if (step !== undefined) checkStep(history, step, failed, repeat)
+  const failed = [...history.ended].flatMap(([name, each]) => (hasEffects(each) && !isSuccess(each) ? name : []))
+  const refusal = step !== undefined && refusalOf(history, step, failed, repeat)
+  if (refusal) throw cannotRetry(step, refusal)
   const names = failuresToRetry(record, history, step)
   const handled = failed.filter((name) => !names.includes(name))
   history.add({ type: 'retried', names, at: 0 })
@@ -36,31 +37,18 @@ export async function checkRetry(
   return isPlain && handled.length > 0 && handled.length === failed.length ? 'replaying' : 'retrying'
 }
 
-function checkStep(history: History, step: string, failed: string[], repeat: readonly string[] | undefined): void {
-  const refusal = (why: string): Error =>
-    new InvalidOptionError(
-      'retry.step',
-      step,
-      'a step that can run again',
-      `cannot retry step ${describeValue(step)}: ${why}`,
-    )
-  if (!failed.includes(step)) throw refusal(`it has no failed input. The steps with failures are: ${listOf(failed)}`)
+/** Returns why a retry with `step` is refused, or `undefined` if it is accepted. */
+function refusalOf(history: History, step: string, failed: string[], repeat?: readonly string[]): string | undefined {
+  if (!failed.includes(step)) return `it has no failed input. The steps with failures are: ${listOf(failed)}`
   const later = stepsAfter(history, step).filter(({ kind }) => kind !== 'sleep')
-  // The calls of a loop that share a name get numbers, and the retry could not tell which result belongs to which call.
-  const numbered = history.allEnded.filter((each) => hasEffects(each) && each.name !== withoutNumber(each.name))
-  const ofLoops = new Set(numbered.map(({ name }) => withoutNumber(name)))
   const names = [...new Set(later.map(({ name }) => withoutNumber(name)))]
-  const ofLoop = names.find((name) => ofLoops.has(name) && !repeat?.includes(name))
+  // The calls of a loop that share a name get numbers, and the retry could not tell which result belongs to which call.
+  const isOfLoop = (name: string) => history.allEnded.some((each) => each.name === `${name}#2` && hasEffects(each))
+  const ofLoop = names.find((name) => !repeat?.includes(name) && isOfLoop(name))
   if (ofLoop !== undefined)
-    throw refusal(
-      `step ${describeValue(ofLoop)} began after it, and several calls have that name, so the run cannot keep their results. ` +
-        'If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs',
-    )
-  if (names.length > 0 && !repeat)
-    throw refusal(
-      `these steps began after it, and have seen its failures: ${listOf(names)}. ` +
-        'Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results',
-    )
+    return `step ${describeValue(ofLoop)} began after it, and several calls have that name, so the run cannot keep their results. If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs`
+  if (names.length === 0 || repeat) return undefined
+  return `these steps began after it, and have seen its failures: ${listOf(names)}. Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results`
 }
 
 /** With a misspelt name, the retry would keep the step, and the run could finish beyond repair. */
@@ -68,10 +56,15 @@ function checkRepeat(history: History, repeat: readonly string[], handled: reado
   const repeatable = [...stepsBehindFailures(history), ...[...history.retried.values()].filter(hasMessages)]
   // The name may be for a child run, whose steps this history lacks.
   if (repeatable.some(({ kind }) => kind === 'workflow')) return
-  const allNames = new Set(history.allEnded.map(nameOf))
+  const allNames = new Set(history.allEnded.map(({ name }) => name))
   const known = repeatable.map(({ name }) => (allNames.has(withoutNumber(name)) ? withoutNumber(name) : name))
   const unknown = repeat.find((name) => !known.includes(name))
   if (unknown !== undefined) throw cannotRepeat(unknown, [...new Set(known)], handled.includes(unknown))
+}
+
+export function cannotRetry(step: string, why: string): Error {
+  const message = `cannot retry step ${describeValue(step)}: ${why}`
+  return new InvalidOptionError('retry.step', step, 'a step that can run again', message)
 }
 
 function cannotRepeat(name: string, known: readonly string[], isHandled = false): Error {
@@ -87,10 +80,6 @@ function stepsBehindFailures({ passes }: History): Step[] {
     .slice(-1)
     .flatMap(({ history, laterSteps }) => laterSteps.flatMap((name) => history.ended.get(name) ?? []))
   return [...ofLastPass, ...passes.flatMap(({ setAside }) => [...setAside.values()])].filter(hasEffects)
-}
-
-function nameOf({ name }: Step): string {
-  return name
 }
 
 function listOf(names: readonly string[]): string {

@@ -28,26 +28,19 @@ export function takeInput(activation: Activation, step: Step, index: number, rep
 /** Returns the step's bitmap with one more failure. */
 export function withFailure({ total, failedBlocks }: Step, index: number): FailedBlocks {
   const { count = 0, bits = '0' } = failedBlocks ?? {}
-  const bit = 1n << BigInt(Math.floor(index / blockSize(total)))
+  const bit = 1n << BigInt(blockOf(index, total))
   return { count: count + 1, bits: (BigInt(`0x${bits}`) | bit).toString(16) }
 }
 
-/** Yields the indexes from `from` on whose inputs may have failed, in rising order. */
-export function* possibleFailures(
-  { total, sent, failures, failedBlocks }: Step,
-  from: number,
-): Generator<number, undefined> {
-  if (!failures) return
+/** Returns the indexes from `from` on whose inputs may have failed, in rising order. */
+export function possibleFailures({ total, sent, failures, failedBlocks }: Step, from: number): number[] {
+  const indexes = Array.from({ length: Math.max(0, sent - from) }, (_, at) => from + at)
   // An earlier release counts failures without marking their blocks. Then any input may have failed.
-  const bits = failedBlocks?.count === failures ? BigInt(`0x${failedBlocks.bits}`) : -1n
-  const size = blockSize(total)
-  for (let block = Math.floor(from / size); block * size < sent; block += 1) {
-    if (((bits >> BigInt(block)) & 1n) === 0n) continue
-    const end = Math.min(sent, (block + 1) * size)
-    for (let index = Math.max(from, block * size); index < end; index += 1) yield index
-  }
+  if (!failedBlocks || failedBlocks.count !== failures) return indexes
+  const bits = BigInt(`0x${failedBlocks.bits}`).toString(2)
+  return indexes.filter((index) => bits.at(-1 - blockOf(index, total)) === '1')
 }
 
-function blockSize(total: number): number {
-  return Math.ceil(total / BLOCKS)
+function blockOf(index: number, total: number): number {
+  return Math.floor(index / Math.ceil(total / BLOCKS))
 }

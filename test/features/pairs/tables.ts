@@ -6,6 +6,7 @@ import { CANCELS } from './cancels.ts'
 import { CLOSURES } from './closures.ts'
 import { DEAD_LETTERS } from './dead-letters.ts'
 import { DELAYS } from './delays.ts'
+import { FAILED_INPUTS } from './failed-inputs.ts'
 import { FORWARDS } from './forwards.ts'
 import { IDS } from './ids.ts'
 import { KEYS } from './keys.ts'
@@ -31,6 +32,7 @@ export const TABLES = {
   closures: CLOSURES,
   'dead-letters': DEAD_LETTERS,
   delays: DELAYS,
+  'failed-inputs': FAILED_INPUTS,
   forwards: FORWARDS,
   ids: IDS,
   keys: KEYS,

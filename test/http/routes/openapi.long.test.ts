@@ -21,6 +21,9 @@ function checkedArgumentsOf(operation: (typeof OPERATIONS)[number]) {
   return resolved(args.properties?.['messages']?.items ?? args)
 }
 
+/** `needs` means one of its names. These routes check their second required argument themselves. */
+const REQUIRED_PAIRS = { send: ['id', 'name'], post: ['id', 'name'], 'failed-inputs': ['id', 'step'] }
+
 describe('the OpenAPI file, which `npm run openapi` writes,', () => {
   it('is valid, and has the version of the package', async () => {
     expect(await new Validator().validate(structuredClone(file))).toEqual({ valid: true })
@@ -39,7 +42,7 @@ describe('the OpenAPI file, which `npm run openapi` writes,', () => {
       return [`${method} ${path}`, { action: operationId, args: Object.keys(properties).sort(), required }]
     })
     const served = SERVED.map(({ action, method, path, rules, needs = [] }) => {
-      const required = action === 'send' || action === 'post' ? ['id', 'name'] : needs.length === 1 ? needs : []
+      const required = REQUIRED_PAIRS[action] ?? (needs.length === 1 ? needs : [])
       return [`${method} ${path.replace(':name', '{name}')}`, { action, args: Object.keys(rules).sort(), required }]
     })
     expect(Object.fromEntries(described)).toEqual(Object.fromEntries(served))

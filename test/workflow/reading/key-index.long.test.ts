@@ -1,6 +1,9 @@
+import { sqliteBackend } from 'millrace/sqlite'
 import { type RunSummary, Workflow } from 'millrace/workflow'
 import { expect, it, onTestFinished } from 'vitest'
+import { millrace, openStore } from '../../support/cli/in-process.ts'
 import { STORES } from '../../support/differential/stores.ts'
+import { freshPath } from '../../support/sources/sqlite/rig.ts'
 import { all, on, range, viewOf } from '../../support/workflow/world.ts'
 
 const [RUNS, OF_ANNA] = [20_000, 10]
@@ -37,3 +40,15 @@ it.each(['sqlite', 'postgres', 'redis'] as const)(
   },
   120_000,
 )
+
+it('a copy of a store keeps the runs of each key', async () => {
+  const { url, backend } = await openStore()
+  const runs = new Workflow('imports', { backend })
+  for (const key of ['anna', 'ben']) await runs.start(null, { id: `of ${key}`, key })
+  await runs.close()
+  const target = `sqlite:${freshPath()}`
+  expect(await millrace('copy', url, target)).toMatchObject({ code: 0 })
+  await on(sqliteBackend(target), async ({ backend }) => {
+    expect(await all(new Workflow('imports', { backend }).list({ key: 'anna' }))).toMatchObject([{ id: 'of anna' }])
+  })
+})

@@ -90,6 +90,12 @@ describe.each(['sqlite', 'redis'] as const)('on %s, in a store of 3bc13bf', (kin
     expect(await orders.send('timed-out', 'first')).toBe('sent')
   })
 
+  it('the input that has failed a map is listed, without its value', async () => {
+    const { orders } = await open(kind)
+    // That release did not count the failures of a `mapSettled`, so only the failure of `run.map` is known.
+    expect(await all(orders.failures('ended-maps'))).toEqual([{ step: 'failed', index: 1, ...failed('broken') }])
+  })
+
   it('each open run ends right, and no step runs twice', async () => {
     const { orders, handled, work } = await open(kind)
     const stop = work()

@@ -167,7 +167,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   /** @internal Names the cure for a guess that no compiler has checked. */
   subscribe(): never {
     throw new PipelineError(
-      'there is no subscribe. Call await topic.group(name), which returns the queue of that group',
+      'Topic has no subscribe() method. Call await topic.group(name), which returns the queue of that group',
     )
   }
 

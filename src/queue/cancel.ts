@@ -22,7 +22,7 @@ export interface CancelOptions {
 }
 
 const NO_KEY =
-  'takes the id of one message, and no key, because handlers that enqueue would outrun it. To stop many jobs as one, send them ' +
+  'takes the id of one message, and no key, because running handlers could keep enqueuing messages with that key. To cancel many jobs together, send them ' +
   'with run.map, and call workflow.cancel(id). To delete the waiting messages of a key, call purge({ key })'
 
 /** Checks the arguments of the method `what`. */

@@ -181,7 +181,9 @@ it('removes a queue or a workflow after a yes, and its content only with --force
   await queue.enqueue(1)
   await new Workflow('orders', { backend }).start(1)
   for (const name of ['orders', '@workflow/orders']) {
-    expect((await millrace('remove', url, name, '--yes')).err).toMatch(/orders" holds \w+\. The option force/)
+    expect((await millrace('remove', url, name, '--yes')).err).toMatch(
+      /orders" holds \w+\. To delete them too, use the force option/,
+    )
     expect((await millrace('remove', url, name, '--force')).err).toContain('Add --yes')
     expect((await millrace('remove', url, name, '--force', '--yes')).out).toMatch(/^Removed /)
     expect((await millrace('remove', url, name, '--force', '--yes')).err).toContain('there is no')

@@ -55,7 +55,7 @@ describe.each(Object.entries(DOORS))('%s', (_, door) => {
       [new Headers({ a: 'b' }), 'Object.fromEntries()'],
       [new URLSearchParams('a=b'), 'Object.fromEntries()'],
       [Promise.resolve({ a: 'b' }), 'awaited'],
-      [Object.create({ a: 'b' }), '"a" as a field of its own'],
+      [Object.create({ a: 'b' }), '"a" as an own property'],
     ])
       await expect(door(open(), { headers })).rejects.toThrow(cause)
   })

@@ -108,7 +108,7 @@ it('the walk finds methods of each object that it can make', () => {
 it('a refused call changes nothing, and its error names the cure', async () => {
   const { queue } = await filled('a')
   const job = await queue.receive()
-  await expect(queue.cancel('m0', { db: {} })).rejects.toThrow('Only enqueueWithin')
+  await expect(queue.cancel('m0', { db: {} })).rejects.toThrow('such as enqueueWithin')
   await expect(queue.stats({ key: 'acme' })).rejects.toThrow('there is no option stats.key')
   await expect(job.fail(new Error('busy'), { delayMs: 60_000 })).rejects.toThrow('requeue({ delayMs, reason })')
   await expect(job.ack('done', { any: 1 })).rejects.toThrow('there is no option ack.any')

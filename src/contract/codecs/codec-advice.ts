@@ -24,9 +24,11 @@ export function remedyFor(payload: unknown, refused: unknown, option: string): s
   const [first] = damaged
   if (first === undefined) return `. To store what JSON.stringify writes, set ${option}: json({ strict: false })`
   const isBytes = ArrayBuffer.isView(first) || first instanceof ArrayBuffer
-  const form = isBytes ? 'a text, such as base64' : 'an array or a plain object'
+  const form = isBytes ? 'a string, such as base64' : 'an array or a plain object'
   const type: string = Object.getPrototypeOf(first)?.constructor?.name || 'object'
-  return first === refused ? `. Convert it to ${form}` : `. Convert it, and also each ${type}, to JSON values`
+  return first === refused
+    ? `. Convert it to ${form}`
+    : `. Convert it to a JSON value, and also convert each ${type} in the payload`
 }
 
 /** `JSON.stringify` writes only own fields. A `Set`, an `Error` or a class with private fields has its content elsewhere. */

@@ -61,7 +61,11 @@ export function asBytes(encoded: unknown, field: string): Uint8Array {
   if (encoded instanceof Uint8Array) return encoded
   if (isAnyArrayBuffer(encoded)) return new Uint8Array(encoded)
   if (ArrayBuffer.isView(encoded)) return new Uint8Array(encoded.buffer, encoded.byteOffset, encoded.byteLength)
-  throw new PayloadError(field, encoded, `has become ${describeValue(encoded)}, but its codec must return a Uint8Array`)
+  throw new PayloadError(
+    field,
+    encoded,
+    `was encoded as ${describeValue(encoded)}, but its codec must return a Uint8Array`,
+  )
 }
 
 function noteAndThrow(error: unknown): never {

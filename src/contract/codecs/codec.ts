@@ -286,7 +286,7 @@ class Writer {
     else
       this.#refuse(
         value,
-        `is ${describeValue(value)}, which JSON would not give back as it is${this.#remedyFor(value)}`,
+        `is ${describeValue(value)}, which would not survive a JSON round trip${this.#remedyFor(value)}`,
       )
   }
 
@@ -295,7 +295,7 @@ class Writer {
   }
 
   #beginContainer(container: Container): void {
-    if (this.#open.has(container)) this.#refuse(container, 'refers back to what contains it')
+    if (this.#open.has(container)) this.#refuse(container, 'is a circular reference, which JSON cannot store')
     if (this.#levels.length === MAX_DEPTH) throw tooDeep(this.field, container)
     const names = Array.isArray(container)
       ? undefined

@@ -6,10 +6,10 @@
 export type Mistake = readonly [pattern: RegExp, advice: string]
 
 export const MISTAKES: readonly Mistake[] = [
-  [/\0/, 'It has zero bytes, so save it as UTF-8'],
+  [/\0/, 'The text contains NUL bytes, as UTF-16 does, so save it as UTF-8'],
   [/'/, 'Strings need double quotes'],
   [/\/[/*]/, 'JSON has no comments'],
-  [/[{,]\s*\w+\s*:/, 'Names need double quotes, and your shell may have removed them'],
+  [/[{,]\s*\w+\s*:/, 'Property names need double quotes, and your shell may have removed them'],
   [/\b(NaN|Infinity)\b/, 'JSON has no NaN and no Infinity: send null or a string'],
   [/\b(True|False|None)\b/, 'Write true, false and null'],
   [/,\s*[}\]]/, 'No comma may follow the last item'],

@@ -2,7 +2,8 @@ import type { Delivery } from '../api/delivery.ts'
 import { keepNames, MillraceError, matchByCode } from './error-base.ts'
 import { InvalidOptionError } from './errors.ts'
 
-const MISPLACED = 'BatchError finds no list named failed. The call is new BatchError(error, { failed })'
+const MISPLACED =
+  'the list of failed deliveries is in the wrong position. The call is new BatchError(error, { failed })'
 
 /**
  * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again

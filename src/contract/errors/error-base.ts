@@ -104,5 +104,5 @@ export function describeValue(value: unknown): string {
 
 /** The sentence for an object that works only with the copy of Millrace that made it. */
 export function fromOtherCopy(what: string): string {
-  return `${what} comes from another copy of Millrace: import both from the same copy. \`npm ls millrace\` lists the installed ones`
+  return `${what} comes from another copy of Millrace: objects that work together must be imported from the same copy. \`npm ls millrace\` lists the installed copies`
 }

@@ -105,7 +105,7 @@ export class LimitError extends MillraceError {
   readonly code = 'ERR_MILLRACE_LIMIT'
 
   constructor(limit: string, maximum: number, value: number, message?: string) {
-    const advice = LIMIT_ADVICE[limit] ?? 'send less at once, or store large payloads elsewhere'
+    const advice = LIMIT_ADVICE[limit] ?? 'send smaller batches, or store large payloads elsewhere'
     super(message ?? `${limit} is ${maximum}, but this request has ${value}: ${advice}`)
     this.limit = limit
     this.maximum = maximum
@@ -113,23 +113,25 @@ export class LimitError extends MillraceError {
   }
 }
 
-const STORE_ELSEWHERE = 'store the data elsewhere and pass its address'
+const STORE_ELSEWHERE = 'store the data elsewhere and pass a reference to it'
 
 const LIMIT_ADVICE: Readonly<Record<string, string>> = {
-  maxPayloadBytes: `${STORE_ELSEWHERE}. A Queue also takes a higher limits.maxPayloadBytes`,
+  maxPayloadBytes: `${STORE_ELSEWHERE}. For a Queue, you can also raise limits.maxPayloadBytes`,
   maxBytes: `${STORE_ELSEWHERE}, or raise the queue's limits.maxBytes`,
   maxResultBytes: STORE_ELSEWHERE,
   maxBodyBytes: "send a smaller body, or raise the server's maxBodyBytes",
   maxHeaderBytes: 'move large values from the headers into the payload',
-  maxProgressBytes: 'report only how far the work is, and not its data',
+  maxProgressBytes: 'pass a small value to progress(), such as a percentage, and not the data itself',
   maxCursorBytes: 'keep only a position in the cursor, and not the data',
   maxGroups: 'remove unused groups',
-  maxResults: 'raise that option of mapParts, or end its inner pipeline with a handler, which keeps no results',
-  maxSteps: 'go on with `return run.restart(input)`, or put many inputs into one run.map',
+  maxResults:
+    'raise the maxResults option of mapParts, or end its inner pipeline with a handler, so that no results are kept',
+  maxSteps: 'reset the history with `return run.restart(input)`, or put many inputs into one run.map',
   maxUndos: 'let one undo cover several steps, or move steps into child runs',
-  maxValues: 'the run has not taken its earlier values. Check their names, or send this value later',
-  maxHistoryBytes: 'go on with `return run.restart(input)`, or store large results elsewhere',
-  maxStreamBytes: 'emit less, or go on with `return run.restart(input)`',
+  maxValues:
+    'the run has not yet consumed the values that were sent to it earlier. Check that their names match what the run waits for, or send this value later',
+  maxHistoryBytes: 'reset the history with `return run.restart(input)`, or store large results elsewhere',
+  maxStreamBytes: 'emit less data, or start afresh with `return run.restart(input)`',
 }
 
 /** The queue has no room for the message. Nothing was stored. */
@@ -171,7 +173,9 @@ export class NotEmptyError extends MillraceError {
       : `queue ${describeName(queue)} holds messages`
     super(
       subject +
-        (isInUse ? ' that came during its removal. Stop its producers first' : '. The option force deletes them too'),
+        (isInUse
+          ? ' that arrived during its removal. Stop its producers first'
+          : '. To delete them too, use the force option'),
     )
     this.queue = queue
     this.isInUse = isInUse
@@ -190,7 +194,7 @@ export class SettingsConflictError extends MillraceError {
     super(
       `queue ${describeName(queue)}: ${field} is ${describeValue(value)} here, but ${describeValue(stored)} in the store. ` +
         (field === 'codec'
-          ? 'Pass the stored codec, or choose another name'
+          ? 'Pass the stored codec, or give the queue another name'
           : 'Leave it out to use the stored value, or give the queue another name'),
     )
     this.queue = queue
@@ -279,7 +283,7 @@ export class SettlementUnknownError extends MillraceError {
 /** What a consumer was doing when it was stopped. `'unfinished'`: a sink rejects, because a signal has come before the `until` of a source. */
 export type CancelPhase = 'idle' | 'claiming' | 'handling' | 'unfinished'
 
-const UNFINISHED = 'a stop may have left the work unfinished. Run it again to continue'
+const UNFINISHED = 'the consumer was shut down early, so messages may remain in the queue. Run it again to continue'
 
 /** A consumer was stopped, or a call was aborted. `name` is `'AbortError'`, and `cause` is the reason of the signal that aborted. */
 export class CancelledError extends MillraceError {
@@ -295,7 +299,7 @@ export class CancelledError extends MillraceError {
 
 const LEASE_LOST = {
   expired: 'it was not renewed in time',
-  taken: 'a retry took the message away, it was purged, or another consumer claimed it',
+  taken: 'a retry call such as queue.retry() reclaimed the message, it was purged, or another consumer claimed it',
   capped: 'its handler ran for maxLeaseMs without calling delivery.progress()',
 }
 
@@ -365,7 +369,7 @@ export class RetryAfter extends MillraceError {
     const ms = namedMs ?? DEFAULT_WAIT_MS
     if (!Number.isFinite(ms) || ms < 0)
       throw new InvalidOptionError('RetryAfter.ms', ms, 'a finite number of milliseconds, 0 or more')
-    super(`the work can go on in ${ms} ms`, options)
+    super(`retry after ${ms} ms`, options)
     this.ms = ms
     if (namedMs === undefined) withGuessedWait.add(this)
     Object.assign(this, inPlaceOf(options))

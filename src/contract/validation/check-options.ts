@@ -65,10 +65,10 @@ export const record: Rule = (value, field) => {
     throw new InvalidOptionError(field, value, 'an object')
   if (Object.getPrototypeOf(value) === Object.prototype || Object.keys(value).length > 0) return
   // These objects have no fields, so they would count as `{}`.
-  if ('then' in value) throw new InvalidOptionError(field, value, 'an object that you have awaited')
+  if ('then' in value) throw new InvalidOptionError(field, value, 'an object (a promise must be awaited first)')
   if ('getTime' in value) throw new InvalidOptionError(field, value, 'an object with named fields')
   if (Symbol.iterator in value && !(value as Iterable<unknown>)[Symbol.iterator]().next().done)
-    throw new InvalidOptionError(field, value, 'a plain object, such as Object.fromEntries() makes')
+    throw new InvalidOptionError(field, value, 'a plain object (convert it with Object.fromEntries())')
 }
 
 export function integer(minimum: number, maximum = Number.MAX_SAFE_INTEGER): Rule {
@@ -101,7 +101,7 @@ export const delay: Rule = (value, field) => {
     throw new InvalidOptionError(
       field,
       value,
-      'a duration. For an instant, give an enqueue runAt, or subtract Date.now()',
+      'a duration (for a timestamp, subtract Date.now(), or pass runAt to enqueue)',
     )
 }
 
@@ -182,7 +182,7 @@ export const headers: Rule = (value, field) => {
   record(value, field)
   const inherited = inheritedTextOf(value as Record<string, unknown>)
   if (inherited !== undefined)
-    throw new InvalidOptionError(field, value, `an object that has ${describeValue(inherited)} as a field of its own`)
+    throw new InvalidOptionError(field, value, `an object that has ${describeValue(inherited)} as an own property`)
   let bytes = 0
   for (const [key, item] of Object.entries(value as object)) {
     if (typeof item !== 'string') throw new InvalidOptionError(`${field}.${key}`, item, 'a string')

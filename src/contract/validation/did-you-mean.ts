@@ -33,7 +33,7 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   [
     '',
     'transaction trx tx db',
-    'Only enqueueWithin, cancelWithin and the like join a transaction. On SQLite, their names end in In',
+    'To join a transaction, call a method such as enqueueWithin or cancelWithin on PostgreSQL, or enqueueIn or cancelIn on SQLite',
   ],
   ['backend', 'connection', 'Give the queue a backend'],
 ]

@@ -292,7 +292,7 @@ function orFunction(rule: Rule): Rule {
 }
 
 export const stageTimeout: Rule = (value, field) => {
-  const cure = 'a number in a stage. To limit each message, give your call an AbortSignal.timeout(ms) too'
+  const cure = 'a number in a stage (for a per-message timeout, use AbortSignal.timeout(ms) inside your function)'
   if (typeof value === 'function') throw new InvalidOptionError(field, value, cure)
   duration(1)(value, field)
 }

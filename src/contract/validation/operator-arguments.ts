@@ -7,7 +7,7 @@ import { InvalidOptionError, PipelineError } from '../errors/errors.ts'
 import { isolate } from '../runtime/background.ts'
 import { callable, type Rule, record } from './check-options.ts'
 
-const AT_ONCE = 'must answer at once, and not with a promise. Look the value up in a mapPayload before this operator'
+const AT_ONCE = 'must be synchronous, and not return a promise. Look the value up in a mapPayload before this operator'
 
 /**
  * Checks the kind of each argument, but not the fields of `options`. An error shows the right `call`, such as `filter(predicate)`,

@@ -35,7 +35,7 @@ async function queueOf(name: string, options = {}): Promise<Queue<string>> {
   return queue
 }
 
-describe('a function that must answer at once', () => {
+describe('a function that must be synchronous', () => {
   const OPERATORS: Record<string, (fn: () => never) => Operator<Delivery<string>, unknown>> = {
     'route.by': (by) => route(by, { a: acks }),
     'oneAtATime.by': (by) => oneAtATime({ by }),
@@ -44,7 +44,7 @@ describe('a function that must answer at once', () => {
   }
 
   it.each(Object.entries(OPERATORS))('%s is refused at once if it is async', (field, build) => {
-    expect(() => build((async () => 'a') as never)).toThrow(`${field} must answer at once`)
+    expect(() => build((async () => 'a') as never)).toThrow(`${field} must be synchronous`)
   })
 
   it.each(Object.entries(OPERATORS))(
@@ -56,7 +56,7 @@ describe('a function that must answer at once', () => {
         const flow = build(fail as never)(source)
         await drain(field === 'route.by' ? flow : acks(flow), { onFailure: (failure) => failures.push(failure) })
         expect(failures).toMatchObject([
-          { error: { message: expect.stringMatching(`^${field} must answer at once.*mapPayload`) } },
+          { error: { message: expect.stringMatching(`^${field} must be synchronous.*mapPayload`) } },
         ])
       }),
   )

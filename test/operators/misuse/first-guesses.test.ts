@@ -38,7 +38,7 @@ it.each([
   ['enqueue', 'delaySeconds', 'Did you mean delayMs, in milliseconds?'],
   ['enqueue', 'ttl_ms', 'Did you mean ttlMs, in milliseconds?'],
   ['enqueue', 'replace', 'Did you mean ifExists?'],
-  ['enqueue', 'transaction', 'Only enqueueWithin, cancelWithin and the like join a transaction'],
+  ['enqueue', 'transaction', 'To join a transaction, call a method such as enqueueWithin or cancelWithin'],
   ['enqueue', 'startAfter', 'Did you mean delayMs, in milliseconds?'],
   ['enqueue', 'run_at', 'Did you mean runAt?'],
   ['enqueue', 'jobId', 'Did you mean id?'],
@@ -83,7 +83,7 @@ it('a transaction as the result of an ack names ackWithin, and no codec that wou
   const jobs = new Queue('transaction', { backend })
   await jobs.enqueue('a')
   const job = await jobs.receive()
-  await expect(job.ack({ tx: new pg.Client() })).rejects.toThrow(/give back as it is\. To join .* ackWithin/)
+  await expect(job.ack({ tx: new pg.Client() })).rejects.toThrow(/survive a JSON round trip\. To join .* ackWithin/)
   await job.release()
 })
 

@@ -1,5 +1,6 @@
 /**
- * Connects `queue.diagnose()` to `diagnosis/`. It stands beside `queue.ts`, because `queue/` must not import the diagnosis.
+ * Implements `queue.diagnose()` by lazily loading `diagnosis/sampling.ts`. This file is not in `queue/`, because the
+ * layering rules forbid that folder to import `diagnosis/`.
  */
 import type { Finding } from './contract/monitoring/finding.ts'
 import { cancelled, onAbort } from './engine/async/signals.ts'
@@ -7,7 +8,7 @@ import type { OpenQueue } from './engine/store/open-queue.ts'
 
 let loading: Promise<typeof import('./diagnosis/sampling.ts')> | undefined
 
-/** Loads the diagnosis at its first use, because most workers never need it. */
+/** Imports the diagnosis code on first use, because most workers never need it. */
 export function loadDiagnosis(): NonNullable<typeof loading> {
   loading ??= import('./diagnosis/sampling.ts')
   return loading

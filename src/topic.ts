@@ -1,7 +1,8 @@
 /**
- * A topic: each of its groups gets every message.
+ * The `Topic` class, for publish/subscribe: each of a topic's consumer groups gets a copy of every message.
  *
- * The topic and each group are queues with names of their own (`contract/reserved/names.ts`). The store does the fan-out.
+ * In the store, the topic and each group are queues with reserved names (see `contract/reserved/names.ts`). This class
+ * only enqueues into the topic's queue, and the store copies the message to the groups.
  */
 
 import type {
@@ -35,16 +36,17 @@ export interface TopicSourceOptions extends SourceOptions {
 }
 
 /**
- * A named topic on any backend but etcd. It takes the options of a queue, and they apply to each of its groups.
+ * A named publish/subscribe topic. Each consumer group is a queue that gets a copy of every published message. The
+ * topic takes the options of a queue, and applies them to each group. All backends but etcd support topics.
  *
- * The constructor does no I/O. It throws `UnsupportedError` if the backend has no `features.topics`. The methods refuse bad
- * arguments and reject as those of a `Queue` do.
+ * The constructor does no I/O. It throws `UnsupportedError` if the backend has no `features.topics`. The methods
+ * validate their arguments and reject like the methods of a `Queue`.
  *
  * @example
  * ```ts
  * const orders = new Topic<Order>('orders', { backend })
- * void consume(orders.source({ group: 'mail' }), ({ payload }) => sendMail(payload))
- * void consume(orders.source({ group: 'billing' }), ({ payload }) => bill(payload))
+ * void runWorker(pipe(orders.source({ group: 'mail' }), mergeMap(({ payload }) => sendMail(payload), 8)))
+ * void runWorker(pipe(orders.source({ group: 'billing' }), mergeMap(({ payload }) => bill(payload), 8)))
  * await orders.publish({ sku: 'A-1' })
  * ```
  */
@@ -53,7 +55,10 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   readonly #queue: OpenQueue<T>
   readonly #groups = new WeakList<OpenQueue<T>>()
   readonly #optionsOfGroups = new Map<string, GroupOptions>()
-  /** The groups that the store may not have yet. A publish waits for them. */
+  /**
+   * The groups that this object has opened, but that may not exist in the store yet. `publish` waits until they exist,
+   * so that they get the message.
+   */
   readonly #unstoredGroups = new Set<OpenQueue<T>>()
   #closed: Promise<Released> | undefined
 
@@ -65,14 +70,14 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Stores a message in each group, in one atomic operation. Without a group, the message is dropped.
+   * Stores a copy of the message in each group, atomically. If the topic has no groups, the message is dropped.
    *
-   * Resolves, rejects and aborts as `queue.enqueue()` does, but never rejects because a group is full. Such a group drops its
-   * oldest message or makes the new one a dead letter, as its `limits.whenFull` says. The status is `'duplicate'` if the
-   * `id` is taken in all groups.
+   * Resolves, rejects and aborts like `queue.enqueue()`, but never rejects because a group is full. A full group drops
+   * its oldest message or turns the new one into a dead letter, depending on its `limits.whenFull`. The status is
+   * `'duplicate'` if the `id` is taken in all groups.
    *
-   * The time of a publish grows with the number of groups, because all backends but memory store a copy for each. Redis serves
-   * no other command meanwhile.
+   * A publish takes longer with more groups, because all backends but memory store a separate copy for each. Redis
+   * serves no other command during that time.
    *
    * @example
    * ```ts
@@ -89,10 +94,10 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Returns a source of the deliveries of a group, and creates the group if it is new.
+   * Returns a stream of a group's deliveries, and creates the group if it is new.
    *
-   * A new group gets everything that this object publishes from now on. It gets the messages of other processes once the store has
-   * the group: await `group()` to know when.
+   * A new group receives everything that this object publishes from now on. It receives the messages of other processes
+   * only once it exists in the store. To wait for that, await `group()`.
    *
    * @example
    * ```ts
@@ -107,10 +112,11 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Creates a group if it is new, and resolves to its queue when the store has it. The queue closes with this topic.
+   * Creates a group if it is new, and resolves to its `Queue` once the group exists in the store. Closing this topic
+   * also closes that queue.
    *
-   * `options` override the topic's options, also in later calls of `source()` and `group()` for this group. Pass them in every
-   * process that opens the group. Otherwise that process stores the topic's settings in the group.
+   * `options` override the topic's options for this group, including in later calls of `source()` and `group()`. Pass
+   * them in every process that opens the group. Otherwise that process overwrites them with the topic's settings.
    *
    * @example
    * ```ts
@@ -127,7 +133,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     return queue
   }
 
-  /** Resolves to the names of the groups of all processes, sorted. */
+  /** Resolves to the sorted names of all groups of this topic, including groups that other processes have created. */
   groups(): Promise<string[]>
   async groups(given?: unknown, index?: unknown): Promise<string[]> {
     checkNoUsualOptions(given, 'groups', index)
@@ -137,10 +143,10 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
   }
 
   /**
-   * Closes the queues that this object has opened for a group. Then deletes the group with its messages and dead letters.
+   * Deletes a group with its messages and dead letters, after closing the queues that this object has opened for it.
+   * Resolves to whether the group existed.
    *
-   * Resolves to whether the group existed. Stop its consumers in other processes first. Otherwise they recreate the group,
-   * and emit a `gap`.
+   * First stop the group's consumers in other processes. Otherwise they recreate the group, and emit a `gap` event.
    */
   removeGroup(name: string): Promise<boolean>
   async removeGroup(name: string, options?: unknown): Promise<boolean> {
@@ -164,7 +170,7 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     await asDisposal([this.#queue, ...this.#groups], () => this.close())
   }
 
-  /** @internal Names the cure for a guess that no compiler has checked. */
+  /** @internal Throws a helpful error for users who guess this method name in code that is not type-checked. */
   subscribe(): never {
     throw new PipelineError(
       'Topic has no subscribe() method. Call await topic.group(name), which returns the queue of that group',
@@ -187,7 +193,8 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     group.topic = this.#queue
     this.#groups.add(group)
     this.#unstoredGroups.add(group)
-    // After a failure its consumers and the next publish try again, and get the error.
+    // Create the group in the store now. A failure is ignored here, because the group's consumers and the next publish
+    // try again, and report the error.
     group.agreement.start().then(
       () => this.#unstoredGroups.delete(group),
       () => {},
@@ -195,7 +202,10 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     return queue
   }
 
-  /** Rejects while the store is down. Any other error concerns this group alone, and must not stop a publish. */
+  /**
+   * Waits until the group exists in the store. Rejects only if the store is down: any other error concerns this group
+   * alone, and must not fail a publish.
+   */
   async #storeGroup(group: OpenQueue<T>): Promise<void> {
     await group.ready().catch((error) => {
       if (error instanceof BackendUnavailableError) throw error
@@ -203,11 +213,11 @@ export class Topic<T = unknown, In = never> implements AsyncDisposable {
     this.#unstoredGroups.delete(group)
   }
 
-  /** Resolves when the store has all groups that were opened so far. `undefined` if it has them now. */
+  /** Resolves when all groups that were opened so far exist in the store. Returns `undefined` if they already do. */
   #waitForGroups(): Promise<unknown> | undefined {
     if (this.#unstoredGroups.size === 0) return undefined
     const wait = Promise.all([...this.#unstoredGroups].map((group) => this.#storeGroup(group)))
-    // A publish that is refused at once does not wait for it.
+    // Prevent an unhandled rejection: a publish that fails immediately never awaits this promise.
     wait.catch(() => {})
     return wait
   }

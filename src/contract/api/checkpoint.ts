@@ -1,15 +1,22 @@
 /**
- * The mark with which a resumable split says where it can begin again.
+ * Defines `checkpoint()`, with which a resumable split (`flatMapPayload` or `mapParts`) marks a position in its input
+ * from which it can resume. The user's function yields checkpoints, and `engine/splits` stores them.
  *
- * A checkpoint stands among the items, and is not a call of `advance`, because a stream that reads ahead would make that call too early.
+ * A checkpoint is yielded between the items, instead of being saved with `delivery.advance()`. A stream that reads
+ * ahead would call `advance()` before the earlier items are done.
  */
 
-/** A process may load both the ES module and the CommonJS copy. Each must recognise the other's checkpoints, or they would become parts. */
+/**
+ * A global symbol, because a process may load both the ES module and the CommonJS copy of Millrace. Each copy must
+ * recognise the other's checkpoints, or it would process them as ordinary items.
+ */
 const IS_CHECKPOINT = Symbol.for('millrace.checkpoint')
 
 /**
- * The result of `checkpoint()`. Leave out the type argument. It only guides inference: without it, a split that returns the result of a
- * generic function, such as `query<Row = any>(sql)`, would make the compiler infer that `Row` is a checkpoint.
+ * The value that `checkpoint()` returns.
+ *
+ * Leave out the type argument, which only guides type inference. Without it, if a split returns the result of a generic
+ * function such as `query<Row = any>(sql)`, the compiler would infer that `Row` is a checkpoint.
  */
 export class Checkpoint<_Item = never> {
   readonly #cursor: unknown
@@ -30,15 +37,19 @@ export function isCheckpoint(item: unknown): item is Checkpoint {
 }
 
 /**
- * Lets a resumable split seek, instead of reading its finished items again. Yield the checkpoint between two items. When all items before
- * the checkpoint are done, the split of the next delivery gets `cursor`, and must continue with the item that followed the checkpoint.
- * If another item comes, the process warns. A requeued dead letter then starts from the beginning, because its file may have been edited.
+ * Marks a position from which a resumable split can resume, such as a page token. Without checkpoints, a resumed split
+ * reads its input from the start, and skips the finished items.
  *
- * On a queue with `perKey`, a long split may stop at any checkpoint to make room for another key, even at its last one. So the split must
- * accept each cursor that it has yielded.
+ * Yield the checkpoint between two items. Once all earlier items are done, the next delivery of the message passes
+ * `cursor` to your split function. The function must then continue with the item that followed the checkpoint.
  *
- * `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint. A split without `resumable` stores no
- * checkpoint. The step after `mapParts` receives the last checkpoint as `payload.cursor`, with or without `resumable`.
+ * - `cursor` is a JSON value of up to 64 KiB. `undefined`, `null` and `''` set no checkpoint.
+ * - Checkpoints are stored only if the split has the `resumable` option.
+ * - The step after `mapParts` receives the last checkpoint as `payload.cursor`, with or without `resumable`.
+ * - If the resumed split starts with a different item, Millrace warns. A requeued dead letter then starts from the
+ *   beginning, because its file may have been edited.
+ * - On a queue with `perKey`, a long split may be interrupted at any checkpoint, even the last, so that another key can
+ *   run. Your function must therefore accept every cursor that it yields.
  *
  * @example
  * ```ts

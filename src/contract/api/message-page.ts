@@ -1,19 +1,23 @@
 /**
- * The question and the answer of `queue.peekPage`.
+ * The public options and result of `queue.peekPage()`, which lists messages one page at a time. `queue/peek-page.ts`
+ * implements it.
  */
 import type { DeadLetter, FinishedMessage, QueuedMessage } from './queue.ts'
 
-/** The lists of a queue. `'finished'` is its `history`. */
+/** The message states that `queue.peekPage()` can list. `'finished'` lists the queue's `history`. */
 export type PageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'
 
-/** Selects one page of a list. */
+/** The options of `queue.peekPage()`, which select one page of messages. */
 export interface PageOptions<S extends PageState = PageState> {
   readonly state: S
-  /** Lists and counts only the messages of this key. For dead letters, each page reads the whole list. */
+  /** Lists and counts only the messages of this key. For dead letters, each call then scans all of them. */
   readonly key?: string
-  /** The most messages on the page, from 1 to 100. Default 100. Large payloads make a page shorter. */
+  /**
+   * The maximum number of messages on the page, from 1 to 100. Default 100. A page may be shorter if the payloads are
+   * large.
+   */
   readonly limit?: number | undefined
-  /** The `next` of the previous page. Without this option, or with `null`, the page is the first. */
+  /** The `next` cursor of the previous page. Leave it out, or pass `null`, for the first page. */
   readonly after?: string | null | undefined
 }
 
@@ -21,8 +25,9 @@ export interface PageOptions<S extends PageState = PageState> {
 export interface MessagePage<T, S extends PageState = PageState> {
   readonly items: (S extends 'dead' ? DeadLetter<T> : S extends 'finished' ? FinishedMessage<T> : QueuedMessage<T>)[]
   /**
-   * How many messages the whole list has. While messages move, this number may be a moment older or newer than `items`.
-   * A finished message that is past `history.keepMs` counts until the store has deleted it.
+   * The number of messages on all pages together. It is not read atomically with `items`, so the two may disagree
+   * slightly on a busy queue. A finished message that is older than `history.keepMs` counts until the store has deleted
+   * it.
    */
   readonly total: number
   /** Pass this string as `after` to read the next page, in any process. It is URL-safe. Absent on the last page. */

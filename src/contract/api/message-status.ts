@@ -7,27 +7,39 @@ import type { RetryOutlook } from '../settings/retries.ts'
 export interface MessageStatus<T, R = unknown> {
   readonly id: string
   /**
-   * A message is also `'ready'` during a pause, `'delayed'` before a retry, and `'dead'` after `deadLetter({ to })` has moved it.
-   * Only a watcher gets `'unknown'`, as its last status: the queue has purged or forgotten the message, or has never had it.
+   * The current state. A message is also `'ready'` while its queue is paused, `'delayed'` while it waits for a retry,
+   * and `'dead'` after `deadLetter({ to })` has moved it to another queue.
+   *
+   * Only `queue.watch()` emits `'unknown'`, as its last status: the queue has purged or forgotten the message, or never
+   * had it.
    */
   readonly state: 'ready' | 'delayed' | 'claimed' | 'done' | 'dead' | 'cancelled' | 'expired' | 'unknown'
-  /** Absent if the bytes do not decode. After the end of a message, only its dead letter or the `history` has the payload. */
+  /**
+   * Absent if the payload cannot be decoded. For a message that has finished, it is present only for a dead letter, or
+   * if the queue has a `history`.
+   */
   readonly payload?: T
-  /** The failed attempts, and the one that is under way or has succeeded. The queue keeps this number as long as the payload. */
+  /**
+   * The number of attempts so far, including one that is running or has succeeded. It is kept for as long as the
+   * payload.
+   */
   readonly attempts?: number
-  /** Until the message has ended: how many attempts are left, or until when, and which rule decides that. */
+  /**
+   * How many attempts are left, any deadline for them, and the setting that decides this. Absent once the message has
+   * finished.
+   */
   readonly retries?: RetryOutlook
   /** The last value of `delivery.progress()`, while the message is claimed. */
   readonly progress?: unknown
   /** The result of a done message. A worker stores it with `storeResult`, or if the queue has a `history`. */
   readonly result?: R
-  /** Why the handler's result is missing: it could not be stored, or the worker lacks `storeResult`. */
+  /** Why the handler's result is missing: it could not be stored, or the worker does not set `storeResult`. */
   readonly resultError?: string
-  /** Why the message is dead. For a message that has not ended, why its last attempt failed. */
+  /** Why the message is dead. For a waiting or claimed message, why its last attempt failed. */
   readonly reason?: string
   /**
-   * The name of the queue to which `deadLetter({ to })` has moved a dead message. The queue keeps the name as long as
-   * the outcome. An outcome that a version before 0.12.0 has stored may lack the name.
+   * The name of the queue to which `deadLetter({ to })` has moved a dead message. It is kept for as long as the
+   * outcome. It may be absent if a version before 0.12.0 stored the outcome.
    */
   readonly movedTo?: string
   /** When the message was enqueued. The queue keeps this timestamp as long as the payload. */
@@ -35,12 +47,14 @@ export interface MessageStatus<T, R = unknown> {
   /** When a delayed message becomes ready. */
   readonly dueAt?: number
   /**
-   * When the present attempt began, or the last attempt of a message in the `history`. Redis searches only 100 claims.
-   * In a queue with more claims, a message without `progress` may lack this field, but `queue.explain` gives it.
+   * When the current attempt began. For a message in the `history`, when its last attempt began.
+   *
+   * On Redis, `get` searches only 100 claimed messages. If the queue has more, this field may be absent for a message
+   * without `progress`. `queue.explain()` always returns it for a claimed message.
    */
   readonly claimedAt?: number
   /** When the message was completed, dead-lettered or cancelled, or when it expired. */
   readonly endedAt?: number
-  /** `queue.cancel()` was called, and the claim has not ended yet. */
+  /** Present if `queue.cancel()` was called, and a consumer still holds the message. */
   readonly cancelRequested?: true
 }

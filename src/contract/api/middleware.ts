@@ -1,46 +1,55 @@
 /**
- * Middleware: code of the application around enqueues and handlers.
+ * The public types of middleware: user functions that wrap each enqueue and each handler call, for example for tracing.
+ * Users pass them in the `middleware` option of a queue.
  */
 
 import type { ServerAddress } from '../driver/driver.ts'
 import type { Delivery } from './delivery.ts'
 import type { Enqueued, Entry } from './entry.ts'
 
-/** A call that stores messages. */
+/** Describes one enqueue operation to `Middleware.enqueue`. */
 export interface EnqueueCall {
-  /** The store's name of the queue, such as `orders`, `@topic/news` or `@workflow/order`. */
+  /** The queue's name in the store, such as `orders`, `@topic/news` or `@workflow/order`. */
   readonly queue: string
   readonly entries: readonly Entry<unknown>[]
-  /** Whether the queue is ephemeral. If only its stored settings say so, this is false until its first call has ended. */
+  /**
+   * Whether the queue is ephemeral. If this process did not pass the `ephemeral` option, it is `false` until the first
+   * call has read the stored settings.
+   */
   readonly ephemeral: boolean
-  /** The server of the queue's backend. Memory and SQLite have none. */
+  /** The address of the backend's server. Absent for the memory and SQLite backends. */
   readonly server?: ServerAddress | undefined
-  /** The delivery whose settlement stores the entries: at a `forward`, a move to another queue, or a step of a workflow. */
+  /**
+   * The delivery that causes this enqueue, if the entries are stored when that delivery is settled: by `forward`, a
+   * move to another queue, or a workflow step.
+   */
   readonly cause?: Delivery<unknown> | undefined
 }
 
-/** One call of a handler. */
+/** Describes one handler call to `Middleware.work` and `Middleware.stageWork`. */
 export interface HandlerRun {
-  /** The store's name of the queue, such as `orders`, `@topic/news/mail` or `@workflow/order`. */
+  /** The queue's name in the store, such as `orders`, `@topic/news/mail` or `@workflow/order`. */
   readonly queue: string
-  /** One delivery, or the members of a batch that come from this queue. */
+  /** The one delivery that is being handled. For a batch, all its deliveries that come from this queue. */
   readonly deliveries: readonly Delivery<unknown>[]
-  /** The name of the step, if the handler is the closure of a `run.do`. */
+  /** The name of the workflow step, if the handler is a `run.do` callback. */
   readonly step?: string
   /** In `stageWork`, the name of the operator, such as `'mapPayload'`. */
   readonly stage?: string
-  /** The option `name` of the stage or the handler. */
+  /** The `name` option of the stage or the handler. */
   readonly name?: string
 }
 
 /**
- * Wraps the enqueues and the handlers of a queue object. In a list, the first is the outermost. A topic applies its middleware
- * to its groups too.
+ * Functions that wrap the enqueues and the handler calls of a `Queue` object. In a list of middleware, the first is the
+ * outermost. A topic also applies its middleware to its groups.
  *
- * Call `next` once, and before your function ends. Any other call rejects with a `MiddlewareError`, and does nothing.
+ * Call `next` exactly once, before your function returns or its promise settles. A second or late call rejects with a
+ * `MiddlewareError`, and does nothing.
  *
- * Handlers, operators and `onFailure` inherit the async context of the call that started the worker. A workflow's function, a schedule's
- * enqueues, and Millrace's own calls to the store inherit none. A handler's `enterWith` does not reach later handlers.
+ * Handlers, operators and `onFailure` inherit the async context (`AsyncLocalStorage`) of the call that started the
+ * worker. A workflow's function, a schedule's enqueues, and Millrace's own calls to the store run in an empty context.
+ * If a handler calls `enterWith`, later handlers are not affected.
  *
  * @example
  * ```ts
@@ -53,58 +62,62 @@ export interface HandlerRun {
  */
 export interface Middleware {
   /**
-   * Runs around each call that stores messages. It may change the headers of the entries, refuse by throwing, or only observe.
-   * Pass all entries to `next`, in their order. Any other change, or a return without `next`, is a `MiddlewareError`. A retry
-   * and a requeued dead letter do not count as an enqueue.
+   * Wraps each call that stores messages. It can change the headers of the entries, reject them by throwing, or only
+   * observe. It does not run for a retry or a requeued dead letter.
    *
-   * `next` resolves when the store has the messages. The caller gets the store's response or the store's error, unless you throw.
+   * Pass all entries to `next`, in their original order. Changing anything but the headers, or returning without
+   * calling `next`, causes a `MiddlewareError`. `next` resolves when the messages are stored. Unless you throw, the
+   * caller receives the store's result or error.
    *
-   * | the message comes from | the middleware of | if the middleware throws |
+   * | the message comes from | whose middleware runs | if the middleware throws |
    * |---|---|---|
    * | `enqueue`, `publish`, `request`, `start`, `runNow` and their variants | the object that you call | The call rejects |
    * | `forward`, `toQueue`, `deadLetter({ to })` | the target queue | The message stays in its queue, as if the target were full |
-   * | a push over HTTP | the object that the server has | A `PayloadError` gives status 400, and any other error 500 |
-   * | a step or a child run | the target queue or workflow | The step fails |
-   * | the slot of a schedule | the `Schedules`, and not the target | `onFailure` gets the error, and the worker retries |
+   * | a push over HTTP | the object that was passed to the server | A `PayloadError` gives status 400, and any other error 500 |
+   * | a workflow step or a child run | the target queue or workflow | The step fails |
+   * | an occurrence of a schedule | the `Schedules` object, not the target | `onFailure` gets the error, and the worker retries |
    *
-   * **Order.** While you await something before `next`, later writes through the same object wait, for 10 s at most. So if you
-   * write through that object yourself, call `next` first. Only `workflow.start` lets later calls overtake it at once.
+   * **Order.** While you await something before calling `next`, later writes through the same object wait, for at most
+   * 10 s. So if your middleware writes through that object itself, call `next` first. Only `workflow.start` does not
+   * hold up later calls.
    *
-   * **Transactions.** In `enqueueIn` and `enqueueWithin`, `next` resolves before the commit. `enqueueIn` is synchronous, so call
-   * `next` before your first `await`. Otherwise `enqueueIn` stores nothing, and throws a `MiddlewareError`.
+   * **Transactions.** In `enqueueIn` and `enqueueWithin`, `next` resolves before the commit. `enqueueIn` is
+   * synchronous, so call `next` before your first `await`. Otherwise `enqueueIn` stores nothing, and throws a
+   * `MiddlewareError`.
    *
-   * **Acks.** A forward, a step and a slot are stored with an ack. There and in `enqueueWithin`, the status is always
-   * `'enqueued'`, although the store still drops a duplicate. Once that ack is confirmed, an error that you throw only causes a
-   * warning.
+   * **Enqueues that are part of an ack.** A forwarded message, a workflow step and a schedule's occurrence are stored
+   * together with an ack. For these, and in `enqueueWithin`, `next` always reports `'enqueued'`, although the store
+   * still drops a duplicate. If you throw after that ack is confirmed, Millrace only warns.
    */
   enqueue?(call: EnqueueCall, next: (entries: readonly Entry<unknown>[]) => Promise<Enqueued[]>): Promise<Enqueued[]>
   /**
-   * Runs around each call of a handler, and so not in a `for await` loop or after `receive`. The handler runs in the async
-   * context in which you call `next`, and `onFailure` runs outside that context.
+   * Wraps each handler call. It does not run in a `for await` loop or after `receive()`, which have no handler. The
+   * handler runs in the async context in which you call `next`. `onFailure` runs outside that context.
    *
-   * `next` settles when the handler has ended, also one that returns a stream. If the delivery's signal has aborted, `next`
-   * starts no handler, and rejects with the signal's reason.
+   * `next` settles when the handler has finished. If the handler returns a stream, that is when the stream ends. If the
+   * delivery's signal has already aborted, `next` does not call the handler, and rejects with the signal's reason.
    *
    * | if the middleware | then |
    * |---|---|
    * | throws | The attempt fails, and the signal of a running handler aborts |
-   * | catches the error of `next` | The message is acked, unless a stop or a cancel has aborted the handler |
-   * | returns without calling `next` | The message is acked. It is a `MiddlewareError` for a part of a message, and if you return a function, as in `(_, next) => next` |
-   * | does not await `next` | The handler's end decides |
+   * | catches the error of `next` | The message is acked, unless a shutdown or a cancel has aborted the handler |
+   * | returns without calling `next` | The message is acked. This is a `MiddlewareError` for a part of a split message, and if you return a function, as in `(_, next) => next` |
+   * | does not await `next` | The handler's result or error settles the message |
    * | returns a value other than `undefined` | That value replaces the handler's result |
    * | hangs | `timeoutMs`, `maxLeaseMs` and `graceMs` apply, as for a handler |
    *
-   * In a `Workflow` it runs around each attempt of a closure, with `step`. It also runs around the function, each time that a
-   * worker picks up the run. If it throws there or skips `next`, the worker retries the run later. The one delivery has the
-   * headers of the run, and no payload. Do not settle that delivery.
+   * In a `Workflow`, it wraps each attempt of a `run.do` callback, with `step` set. It also wraps the workflow
+   * function, each time that a worker picks up the run. If it throws there or skips `next`, the worker retries the run
+   * later. The single delivery then has the run's headers and no payload, and you must not settle it.
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
   /**
-   * Runs around each call of a stage: a `mapPayload` with `concurrency`, a `mapBatch`, or a split until its last item. `work` does not
-   * run there, because a `work` function may mistake the end of `next` for the end of the message. One function can serve as both.
+   * Wraps each call of a stage: a `mapPayload` with `concurrency`, a `mapBatch`, or a split until its last item. `work`
+   * does not run for stages, because a `work` function may assume that the message is finished when `next` resolves.
+   * You can use the same function for both.
    *
-   * It can set an async context, observe, or fail the attempt by throwing. It cannot replace the result or the error of the stage. A
-   * return without `next` is a `MiddlewareError`.
+   * It can set an async context, observe the call, or fail the attempt by throwing. It cannot replace the stage's
+   * result or error. Returning without calling `next` causes a `MiddlewareError`.
    */
   stageWork?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
 }

@@ -1,5 +1,6 @@
 /**
- * The options of `outlastOutages`, and the error with which user code says that a service is down.
+ * The public options of `outlastOutages`, which lets messages wait while a service is down, and the `Outage` error,
+ * which a handler throws to report that.
  */
 
 import { keepNames, MillraceError, matchByCode } from '../errors/error-base.ts'
@@ -9,32 +10,42 @@ export const DEFAULT_MAX_OUTAGE_MS = 86_400_000
 
 export interface OutlastOutagesOptions {
   /**
-   * Returns true for further errors that may mean an outage, such as a full disk. Millrace treats them like a timeout, so a message that keeps failing
-   * while others succeed still uses up its attempts. Unlike a timeout, a matching error can wait for free under `retry.attempts` too.
-   * If you are sure that the service is down, throw an `Outage`. Must be synchronous.
+   * Returns `true` for additional errors that may indicate an outage, such as a full disk. Must be synchronous. If you
+   * are sure that the service is down, throw an `Outage` instead.
+   *
+   * Millrace treats a matching error like a timeout: a message that keeps failing while others succeed still uses up
+   * its attempts. Unlike after a timeout, the message can wait without using an attempt even if `retry.attempts` is
+   * set.
    */
   readonly when?: (error: unknown) => boolean
   /**
-   * Names the service that a message needs, such as its host. If all keys use one database, return a constant. The function gets the
-   * payload as it was stored, also for a part. Must be synchronous. Default: the key of the message.
+   * Returns the name of the service that a message depends on, such as a host name, so that outages are tracked for
+   * each service. If all messages use one database, return a constant. Must be synchronous. Default: the message's key.
    *
-   * Declare the type of the payload: `({ payload }: Delivery<Job>) => payload.kind`.
+   * The function receives the payload as it was stored, even for a part of a split message. Declare its type:
+   * `({ payload }: Delivery<Job>) => payload.kind`.
    *
-   * With `by`, the queue never cools down, because its next message may need another service. Each message is delayed alone.
+   * With `by`, an outage never pauses the whole queue, because the next message may need another service. Each message
+   * is delayed individually.
    */
   by?(message: Pick<Delivery<unknown>, 'key' | 'headers' | 'payload'>): string | undefined
   /**
-   * After a message has waited this long for a service, its failures count as attempts again. A message that polls with `RetryAfter`
-   * counts this time from its first outage, so allow for the whole job. Default: a day.
+   * How many milliseconds a message may wait for a service. After that, its failures count as attempts again. Default:
+   * a day.
+   *
+   * For a message that polls by throwing `RetryAfter`, the time counts from its first outage, so allow for the duration
+   * of the whole job.
    */
   readonly maxMs?: number
 }
 
 /**
- * Throw this when you know that a service is down, and that no payload is at fault. Under `outlastOutages`, the message then waits and
- * loses no attempt. Without that policy, it is an ordinary error. It also counts as the `cause` of another error.
+ * Throw this when you know that a service is down, and that the payload is not at fault. Under `runWorker` or
+ * `outlastOutages`, the message then waits without using an attempt. Elsewhere it is an ordinary error. Millrace also
+ * recognises it as the `cause` of another error.
  *
- * You need no `Outage` for a `fetch` response: pass the response as the `cause` of any error, and Millrace reads its status.
+ * You do not need an `Outage` for a `fetch` response: pass the response as the `cause` of any error, and Millrace reads
+ * its status.
  *
  * @example
  * ```ts

@@ -1,23 +1,27 @@
 /**
- * The options and the answer of the calls that send routed dead letters back.
+ * The public options and result of `deadLetters.requeue()` and `requeueAll()`, for repairing a payload, and for taking
+ * back dead letters that `deadLetter({ to })` has moved to another queue. `queue/repair.ts` and `queue/send-back.ts`
+ * implement them.
  */
 import type { DeadLetterFilter, ForwardTarget } from './queue.ts'
 
-/** Gives a dead letter a new payload. Pass one of the two options. */
+/** Replaces the payload of a dead letter when it is requeued. Pass either `repair` or `payload`. */
 export interface RepairOptions {
   /**
-   * Builds the new payload from the stored one. It gets the payload as the producer has passed it, before the queue's
-   * schema, so no value is converted twice. May be async. If it throws, the dead letter is not requeued.
+   * Computes the new payload from the stored one. May be async. If it throws, the dead letter is not requeued.
    *
-   * That input need not have the queue's type, so declare its type: `(order: Order) => ({ ...order, country })`.
+   * It receives the payload as the producer passed it, before the queue's schema was applied, so no value is converted
+   * twice. That input may not match the queue's type, so annotate it: `(order: Order) => ({ ...order, country })`.
    *
-   * The call rejects with a `DecodeError` if a dead letter of the queue itself does not decode. A routed dead letter that has lost
-   * its stored payload is not requeued, with the cause `'payload'`.
+   * If the stored payload cannot be decoded, `requeue` rejects with a `DecodeError`. With the `from` option, a dead
+   * letter whose original payload was not preserved is skipped instead, and reported with `why: 'payload'`.
    */
   repair?(input: unknown): unknown
   /**
-   * The whole new payload, as `enqueue` takes it: the input of the queue's schema. A listing shows the schema's output.
-   * If `payload` keeps a value of that output which the schema converts again, the call rejects with a `PayloadError`.
+   * The complete new payload, in the form that `enqueue` takes: the input of the queue's schema.
+   *
+   * Note that listings show the schema's output. If you copy a value from there that the schema would convert a second
+   * time, the call rejects with a `PayloadError`.
    */
   readonly payload?: unknown
 }
@@ -25,9 +29,12 @@ export interface RepairOptions {
 export interface RequeueAllOptions<T> {
   /** The `Queue` to which `deadLetter({ to })` has moved the dead letters. It may be on another backend. */
   readonly from: ForwardTarget<never>
-  /** Gets each dead letter with its original id, its own headers and its error as `reason`. Default: all dead letters. */
+  /**
+   * Returns `true` for the dead letters to requeue. It receives each dead letter with its original id and headers, and
+   * with its error as `reason`. Default: all dead letters.
+   */
   readonly filter?: DeadLetterFilter<T> | undefined
-  /** The call finishes its page of up to a hundred dead letters, and then rejects with an `AbortError`. */
+  /** Aborts the call. It finishes the current page of up to 100 dead letters, and then rejects with an `AbortError`. */
   readonly signal?: AbortSignal | undefined
   /** Called after each page. `read` counts up to `total`, and includes the dead letters that `filter` has skipped. */
   readonly onProgress?:
@@ -36,22 +43,25 @@ export interface RequeueAllOptions<T> {
 }
 
 /**
- * The dead letters that a call has sent back, and those that it has left. A dead letter that another caller has sent is in neither group.
+ * The result of requeuing dead letters with the `from` option: how many were requeued, and which were left behind. A
+ * dead letter that a concurrent caller has requeued counts as neither.
  */
 export interface RequeueReport {
   readonly requeued: number
-  /** One entry for each cause. */
+  /** The dead letters that could not be requeued, with one entry for each cause. */
   readonly left: readonly {
     /**
-     * - `'full'`: the original queue, or the dead letter's key, has no room.
-     * - `'id-taken'`: the original queue has another message with this id, or remembers that one is done.
-     * - `'claimed'`: a consumer of the other queue holds the dead letter.
-     * - `'not-a-message'`: the dead letter is a row that was set aside, a request, or the step of a workflow.
-     * - `'payload'`: the original queue cannot take the payload as it is.
+     * Why these dead letters were not requeued:
+     *
+     * - `'full'`: the original queue, or the dead letter's key, is full.
+     * - `'id-taken'`: the original queue has another message with this id, or remembers a finished one.
+     * - `'claimed'`: a consumer of the `from` queue holds the dead letter.
+     * - `'not-a-message'`: the dead letter is a row that `setAside` has stored, a request, or a workflow step.
+     * - `'payload'`: the original queue cannot accept the payload as it is.
      */
     readonly why: 'full' | 'id-taken' | 'claimed' | 'not-a-message' | 'payload'
     readonly count: number
-    /** The first such dead letter. */
+    /** The id of the first dead letter with this cause. */
     readonly id: string
     /** A human-readable explanation of why that dead letter was not requeued. */
     readonly sentence: string

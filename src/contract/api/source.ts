@@ -1,16 +1,19 @@
 /**
- * A source of deliveries.
+ * The public type of the stream that `queue.source()` returns, and the options of its `stop()` method. `engine/source`
+ * implements it.
  */
 import type { Observable } from 'rxjs'
 import type { Released, SourceEvent } from '../monitoring/events.ts'
 import type { Delivery } from './delivery.ts'
 import type { Flow } from './flow.ts'
 
-/** How long each phase of a stop may take, in milliseconds. */
+/** The options of `source.stop()`: how long each phase of the shutdown may take, in milliseconds. */
 export interface StopBounds {
-  /** How long handlers continue undisturbed. Default: the source's. */
+  /** How long running handlers may continue before their signals abort. Default: the source's `drainMs`. */
   readonly drainMs?: number
-  /** How long handlers may still settle after their signals have aborted. Default: the source's. */
+  /**
+   * How long handlers have to settle their messages after their signals have aborted. Default: the source's `graceMs`.
+   */
   readonly graceMs?: number
 }
 
@@ -22,11 +25,13 @@ export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
   /** What happens to the messages and to the backend, for logs and metrics. */
   readonly events: Observable<SourceEvent>
   /**
-   * Stops every consumer of this source for good. Subscriptions complete, and loops end.
+   * Permanently shuts down every consumer of this source. Subscriptions complete, and loops end.
    *
-   * Resolves when every message that they claimed is settled or back in the queue, also for consumers that have ended
-   * before. Rejects only for a bad option: `abandoned` counts the messages whose settlement the backend did not confirm. Takes
-   * `drainMs`, then `graceMs`, then 5 s at most.
+   * Resolves when every message that these consumers have claimed is settled or back in the queue. That includes the
+   * messages of consumers that had already ended. It takes at most `drainMs` + `graceMs` + 5 s.
+   *
+   * Rejects only for an invalid option. If the store does not confirm a settlement in time, the message is counted in
+   * `abandoned`.
    *
    * @example
    * ```ts

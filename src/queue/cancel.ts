@@ -1,5 +1,6 @@
 /**
- * Cancels one message: at once, or with the caller's transaction.
+ * Implements `queue.cancel()`, and its variants `cancelIn()` and `cancelWithin()`, which join the caller's SQLite or
+ * PostgreSQL transaction. `Queue` and `Schedules` call it.
  */
 import type { Cancel, CancelReply, ExpectedState, SqlTransaction } from '../contract/driver/driver.ts'
 import { requireVerb } from '../contract/driver/whole-driver.ts'
@@ -13,10 +14,12 @@ import { inOrder } from './enqueue-within.ts'
 /** Options of `queue.cancel`. */
 export interface CancelOptions {
   /**
-   * Cancels the message only in this state, which the store checks in the same atomic operation.
+   * Cancels the message only if it is in this state. The store checks the state and cancels atomically.
    *
-   * `{ state: 'delayed' }` stands for each message that waits, also a ready one, so it spares a running job. It cancels the follow-up
-   * of that job. With `at`, the message must still have that `dueAt` or `claimedAt`.
+   * `{ state: 'delayed' }` matches any waiting message, including a ready one, so it never cancels a running job. If a
+   * running job has a newer version waiting (`ifExists: 'again'`), that version is cancelled.
+   *
+   * If you also pass `at`, the message must still have that `dueAt` or `claimedAt`.
    */
   readonly expect?: ExpectedState | undefined
 }
@@ -25,7 +28,10 @@ const NO_KEY =
   'takes the id of one message, and no key, because running handlers could keep enqueuing messages with that key. To cancel many jobs together, send them ' +
   'with run.map, and call workflow.cancel(id). To delete the waiting messages of a key, call purge({ key })'
 
-/** Checks the arguments of the method `what`. */
+/**
+ * Validates the arguments of a cancel method, and builds the driver's request. `what` is the method's name, for error
+ * messages.
+ */
 export function cancelOf(what: string, id: string, options: CancelOptions | undefined): Cancel {
   if (Object.hasOwn(Object(id), 'key') && !Object.hasOwn(Object(id), 'id'))
     throw new InvalidOptionError('id', id, 'a string', `${what} ${NO_KEY}`)

@@ -1,8 +1,9 @@
 /**
- * Enqueues inside a caller's transaction on a SQL server.
+ * Implements `enqueueWithin()` and `enqueueAllWithin()`, which enqueue inside the caller's PostgreSQL transaction.
+ * Workflows and schedules use it for their transactional methods too.
  *
- * These calls bypass the order and the repeats of the queue's other calls. Those need a connection of the pool, and the caller may
- * hold the last one.
+ * These calls bypass `queue.calls`, which orders and retries the queue's other calls. Those other calls need a
+ * connection from the pool, and the caller may be holding the last one, so waiting for them could deadlock.
  */
 
 import type { Enqueued, Entry } from '../contract/api/queue.ts'
@@ -16,14 +17,14 @@ import type { OpenQueue } from '../engine/store/open-queue.ts'
 
 type Entries = readonly Entry<unknown>[]
 
-/** The last call on each transaction. The next call waits for it, so that the messages keep the order of the calls. */
+/** The latest call on each transaction. The next call waits for it, so that the messages are stored in call order. */
 const lastCalls = new WeakMap<SqlTransaction, Promise<unknown>>()
 
-/** A workflow has its own middleware, and makes its own messages. */
+/** Passed by a caller such as a workflow, which has its own middleware, and has already encoded its messages. */
 interface Origin {
   readonly hooked: HookedQueue
   readonly messages: readonly NewMessage[]
-  /** Runs before the write, when the settings are known. */
+  /** A validation that runs once the queue's settings are loaded, before the messages are written. */
   readonly check?: () => void
 }
 
@@ -37,7 +38,7 @@ export async function enqueueWithin<T>(
   const verbs = asyncVerbsOf(queue, transaction)
   if (entries.length === 0) return []
   const prepared = (async () => Promise.all(origin?.messages ?? prepareAll(queue, entries)))()
-  // A middleware may refuse the entries before `store` awaits this.
+  // Prevent an unhandled rejection: a middleware may throw before `store` awaits this promise.
   prepared.catch(() => {})
   const isCodecGuessed = !origin && queue.codec === undefined
 

@@ -1,7 +1,9 @@
 /**
- * Waits until a queue is idle. No hint says that the last message has ended, so this polls the counts.
+ * Implements `queue.idle()`, which waits until a queue has no ready, delayed or claimed message. The store sends no
+ * notification for that, so this class polls `stats()`.
  *
- * In memory it also reads them at the end of each message, because a test's fake timers may never run the poll.
+ * On the memory backend, it also reads the stats whenever a message finishes, because under a test's fake timers the
+ * poll may never run.
  */
 
 import { ANY_ID } from '../contract/driver/hints.ts'

@@ -4,13 +4,15 @@ import { callable } from '../contract/validation/check-options.ts'
 import { emitWarning } from '../engine/observe/events.ts'
 
 /**
- * Says that the warnings with these codes are intended. Returns an `onWarning` that drops them, and passes all others to `onOthers`,
- * by default `process.emitWarning`. The events of a source are still emitted.
+ * Returns an `onWarning` callback that silences the warnings with these codes. It passes all other warnings to
+ * `onOthers`, which defaults to `process.emitWarning`. A source still emits the matching events.
  *
- * A code can have several causes, which the page "Warnings" of the reference lists. To drop only one cause, name the `kind` of its
- * warning, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` selects all causes of that code except `unsettled`.
+ * A code can have several causes, which the "Warnings" page of the reference lists. To silence only one cause, pass the
+ * warning's `kind`, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` selects all causes of that code
+ * except `unsettled`.
  *
- * A warning about the whole store goes to the oldest open queue of the backend, so give all its queues the same function.
+ * A warning about the whole store goes to the backend's oldest open queue, so pass the same callback to all queues of a
+ * backend.
  *
  * @example
  * ```ts
@@ -21,7 +23,7 @@ export function ignoreWarnings(
   codes: readonly MillraceWarning['code'][],
   onOthers: (warning: MillraceWarning) => unknown = emitWarning,
 ): (warning: MillraceWarning) => unknown {
-  // An unknown code is allowed: it may be that of a driver, or of another release.
+  // Unknown codes are allowed, because they may come from a third-party driver or another release.
   if (!Array.isArray(codes) || !codes.every((code) => typeof code === 'string'))
     throw new InvalidOptionError('ignoreWarnings.codes', codes, "an array of codes, such as ['MILLRACE_GAP']")
   callable(onOthers, 'ignoreWarnings.onOthers')

@@ -1,5 +1,6 @@
 /**
- * Lists the messages of one key: from an index of the store, or else by a search of the whole state.
+ * Lists the messages of one key, for `queue.peek({ key })` and `queue.peekPage({ key })`. It uses the store's per-key
+ * index if there is one, and otherwise scans all messages in the requested state.
  */
 import type { KeyPage, Page, Paged, PagedOfKey, StoredMessage } from '../contract/driver/driver.ts'
 import type { WholeDriver } from '../contract/driver/whole-driver.ts'
@@ -10,9 +11,10 @@ type State = StoredMessage['state']
 type Keyed = Pick<StoredMessage, 'key'>
 type Read<M> = (page: Page) => Promise<Paged<M>>
 
-/** Reads one page. It has a `total` only with `withTotal`. */
+/** Reads one page of a key's messages in a state. The result has a `total` only if `page.withTotal` is set. */
 export async function pageOfKey<T>(queue: OpenQueue<T>, key: string, state: State, page: KeyPage): Promise<PagedOfKey> {
-  // No store has an index of claims, but there are only as many as the workers have lanes.
+  // No store indexes claimed messages by key. Scanning them is cheap, because the workers' concurrency bounds their
+  // number.
   while (state !== 'claimed') {
     const found = await queue.call((driver) => driver.listOfKey(key, state, page))
     if (typeof found === 'object') return found
@@ -21,7 +23,7 @@ export async function pageOfKey<T>(queue: OpenQueue<T>, key: string, state: Stat
   return searchKey(queue, key, page, (driver, part) => driver.list(state, part))
 }
 
-/** Reads one page of a list that has no index of keys. */
+/** Reads one page of a key's messages by scanning a list that has no per-key index. */
 export async function searchKey<T, M extends Keyed>(
   queue: OpenQueue<T>,
   key: string,
@@ -30,19 +32,22 @@ export async function searchKey<T, M extends Keyed>(
 ): Promise<Paged<M> & { readonly total?: number }> {
   const { withTotal, ...position } = page
   const read: Read<M> = async (part) => {
-    // The memory backend answers without a turn of the event loop.
+    // Yield between pages. The memory backend responds without yielding, so a long scan would block the event loop.
     if (part.after !== undefined) await queue.clock.yieldToEventLoop()
     return queue.call((driver) => list(driver, part))
   }
   const found = await search(read, key, position)
   if (!withTotal) return found
   if (page.after !== undefined) return { ...found, total: await count(read, key) }
-  // The search for a first page has counted up to its cursor.
+  // The first page contains all of the key's messages up to its cursor, so only the rest needs to be counted.
   const later = found.next === undefined ? 0 : await count(read, key, found.next)
   return { ...found, total: found.items.length + later }
 }
 
-/** Reads on until it meets a message that the page has no room for. So the last page has no cursor. */
+/**
+ * Collects up to `limit` messages of the key. It scans on until it finds one more, so that the last page is returned
+ * without a `next` cursor.
+ */
 async function search<M extends Keyed>(read: Read<M>, key: string, { limit, after }: Page): Promise<Paged<M>> {
   const items: M[] = []
   for (let page: Page = { limit: PAGE_SIZE, ...(after !== undefined && { after }) }; ;) {
@@ -50,7 +55,8 @@ async function search<M extends Keyed>(read: Read<M>, key: string, { limit, afte
     const own = all.filter((message) => message.key === key)
     const surplus = own[limit - items.length]
     if (surplus) {
-      // Only the store can name a position, so this reads the page again, up to the first message too many.
+      // Only the store can create a cursor. To get one that points at the first surplus message, read the page again,
+      // ending just before that message.
       page = { ...page, limit: all.indexOf(surplus) }
       if (page.limit === 0) return { items, next: page.after as string }
       continue

@@ -1,3 +1,8 @@
+/**
+ * Implements `queue.peek()` for waiting and claimed messages, and `queue.explain()`. It also converts the driver's
+ * stored messages and dead letters to their public types, for the other listings in this folder.
+ */
+
 import type { DeadLetter, QueuedMessage, WaitingFilter } from '../contract/api/queue.ts'
 import { unlessRefused } from '../contract/codecs/codec-calls.ts'
 import type { Explanation, Page, StoredDeadLetter, StoredMessage } from '../contract/driver/driver.ts'
@@ -13,7 +18,10 @@ type States = readonly StoredMessage['state'][]
 
 const STATES: States = ['ready', 'delayed', 'claimed']
 
-/** Lists messages without claiming them: one state after the other, or in the order of `ids`. */
+/**
+ * Lists messages without claiming them: the ready, then the delayed, then the claimed ones. With `ids`, it lists those
+ * messages in that order.
+ */
 export function listing<T>(
   queue: OpenQueue<T>,
   { state, key, ids, limit = Number.POSITIVE_INFINITY }: WaitingFilter,
@@ -57,7 +65,7 @@ async function* listByIds<T>(
   }
 }
 
-/** Reads where a message is, and why. */
+/** Implements `queue.explain()`. It decodes the driver's explanation, and adds the progress of a resumable split. */
 export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Explanation> {
   const stored = await queue.call((driver) => explainStored(driver, id))
   const split = 'cursor' in stored ? splitsIn(stored.cursor).at(-1) : undefined
@@ -86,8 +94,10 @@ export async function toDeadLetter<T>(queue: OpenQueue<T>, stored: StoredDeadLet
 }
 
 /**
- * Decodes a payload for a listing, or fulfils with `undefined`. Rejects in an outage of the codec, because a filter
- * could take a healthy message for a broken one, and purge it.
+ * Decodes a payload for a listing, or resolves to `undefined` if the codec or the schema rejects it.
+ *
+ * If the codec is only temporarily unavailable, this function rejects. Otherwise a user's filter could mistake a
+ * healthy message for a corrupt one, and purge it.
  */
 export function tryDecode<T>(queue: OpenQueue<T>, bytes: Uint8Array): Promise<T | undefined> {
   return unlessRefused(() => decode(queue, bytes))

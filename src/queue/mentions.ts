@@ -1,14 +1,18 @@
 /**
- * Searches one message for a text. `peek`, the command and the routes share this.
+ * Tests whether a stored message contains a search text. The `text` filter of `queue.peek()`, the CLI and the
+ * dashboard's search share it, so that they all match the same messages.
  */
 import { asBuffer } from '../contract/codecs/codec.ts'
 import type { LogLine } from '../contract/driver/driver.ts'
 import { originOf } from '../contract/reserved/origin.ts'
 
-/** The bound keeps a text of nothing but escapes from overflowing the stack. */
+/**
+ * Matches a run of JSON escape sequences. The limit of 1,000 keeps a very long run from overflowing the regex engine's
+ * stack.
+ */
 const JSON_ESCAPES = /(?:\\u[\da-fA-F]{4}|\\["\\/bfnrt]){1,1000}/g
 
-/** A stored message in any state. */
+/** The searchable fields of a stored message, in any state. */
 export interface Searchable {
   readonly id: string
   readonly bytes: Uint8Array
@@ -21,7 +25,10 @@ export interface Searchable {
   readonly log?: readonly LogLine[]
 }
 
-/** Whether the id, the key or an error has the text. Or the payload, a header, the result or the log, unless they are hidden. */
+/**
+ * Whether the message's id, key or one of its errors contains `text`. Unless `hidePayloads` is set, it also searches
+ * the payload, the headers, the result and the log.
+ */
 export function mentions(message: Searchable, text: string, hidePayloads = false): boolean {
   const { id, key = '', errors = [], reason = '', lastError = '', bytes, headers = {}, result, log = [] } = message
   const origin = originOf(headers)
@@ -33,7 +40,10 @@ export function mentions(message: Searchable, text: string, hidePayloads = false
   return parts.some((part) => contains(part, text)) || values.some((value) => containsJson(value, text))
 }
 
-/** Compares a piece of JSON in any layout, so `"customer": "c31"` is a part of `{"customer":"c31"}`. */
+/**
+ * Whether `whole` contains the JSON fragment `part`, ignoring the whitespace around punctuation. For example,
+ * `"customer": "c31"` matches `{"customer":"c31"}`.
+ */
 function containsJson(whole: string, part: string): boolean {
   return /["{}[\]]/.test(part) && contains(withoutLayout(whole), withoutLayout(part.trim()))
 }
@@ -42,7 +52,10 @@ function withoutLayout(json: string): string {
   return json.replace(/\s+/g, ' ').replace(/ (?=[{}[\],:])|(?<=[{}[\],:]) /g, '')
 }
 
-/** Ignores case. JSON may hold any character as an escape, so `Müller` is also a part of `"M\u00fcller"`. */
+/**
+ * A case-insensitive substring test that also decodes JSON escapes in `whole`. For example, `Müller` matches
+ * `"M\u00fcller"`.
+ */
 export function contains(whole: string, part: string): boolean {
   const hasPart = (text: string): boolean => text.toLowerCase().includes(part.toLowerCase())
   return (

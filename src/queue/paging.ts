@@ -1,17 +1,24 @@
+/**
+ * Helpers for reading and changing messages one page at a time, so that no single request to the store gets too large.
+ * The listings, the dashboard, workflows and `millrace copy` use them.
+ */
+
 import type { Page, Paged } from '../contract/driver/driver.ts'
 import { LimitError } from '../contract/errors/errors.ts'
 import { DEFAULT_SETTINGS, type SharedSettings } from '../contract/settings/settings.ts'
 
 export const PAGE_SIZE = 100
-/** The payloads of one page have this many bytes at most, unless a single one has more. */
+/** The maximum total payload size of one page. A page with a single message may exceed it. */
 export const PAGE_BYTES = 8 * 1_048_576
 
-/** The number of messages that fit into a page, even with the largest payloads. */
+/** How many messages fit into `PAGE_BYTES` if each has the queue's maximum payload size. */
 export function safePageSize(open: { readonly settings: SharedSettings | undefined }): number {
   return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
 }
 
-/** Reads a listing page by page. It reads the next page only when the caller wants it. */
+/**
+ * Yields the pages of a listing, up to `limit` items in total. It reads the next page only when the caller asks for it.
+ */
 export async function* pages<S>(
   read: (page: Page) => Promise<Paged<S>>,
   limit = Number.POSITIVE_INFINITY,
@@ -29,7 +36,10 @@ export async function* pages<S>(
   }
 }
 
-/** Changes a page. If the store refuses it as too large, or `isTooMuch` says so of an error, each half goes alone. */
+/**
+ * Calls `change` with all items. If it rejects with a `LimitError`, or with an error that `isTooMuch` matches, each
+ * half is retried separately, down to single items.
+ */
 export async function changeInHalves<Item>(
   items: readonly Item[],
   change: (items: readonly Item[]) => Promise<void>,

@@ -1,8 +1,10 @@
 /**
- * Sends the requests of one queue object, and waits for their replies.
+ * Implements `queue.request()`: enqueues a message, and waits for its handler's reply. Each `Queue` object has one
+ * `Requester`.
  *
- * A request is a message, and its reply is the outcome of that message. Each request ends with a cancel, which removes what is
- * left of it: the waiting message, the claimed one, or the reply.
+ * A request is a message with a reserved id, and its reply is that message's outcome. However a request ends, it is
+ * then cancelled in the store. That deletes whatever is left of it: the waiting message, the claimed message, or the
+ * reply.
  */
 
 import type { Outcome, RequestOptions } from '../contract/api/queue.ts'
@@ -25,9 +27,9 @@ import { enqueue } from './enqueue.ts'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.ts'
 
 const DEFAULT_TIMEOUT_MS = 10_000
-/** How long a rejection or a close waits for the store to confirm the cancels. */
+/** How long a failed request, or `close()`, waits for the store to confirm the cancel. */
 const CANCEL_BOUND_MS = 1_000
-/** The store rounds its time down, so it may see a timeout this much before the requester does. */
+/** The store rounds its time down, so it may expire a request this much earlier than the requester's timer fires. */
 const ROUNDING_MS = 1
 
 export class Requester<T> implements Member {
@@ -35,7 +37,7 @@ export class Requester<T> implements Member {
   readonly isRequester = true
   readonly #queue: OpenQueue<T>
   readonly #watch: OutcomeWatch<T>
-  /** One promise for each request, until the store has answered its cancel. */
+  /** One promise for each request, which resolves when the store has responded to the request's final cancel. */
   readonly #cancels = new Set<Promise<void>>()
 
   constructor(watch: OutcomeWatch<T>) {
@@ -73,7 +75,8 @@ export class Requester<T> implements Member {
     } catch (error) {
       hasFailed = true
       if (tries) this.#endTries(tries, stored, beganAt + CALL_BOUND_MS)
-      // Otherwise a consumer could start a request that has rejected.
+      // Wait for the cancel before rejecting. Otherwise a consumer could still start the request after the caller has
+      // seen it fail.
       await this.#waitBriefly(cleanedUp)
       throw error
     } finally {
@@ -83,14 +86,20 @@ export class Requester<T> implements Member {
     }
   }
 
-  /** The watch rejects the requests. */
+  /**
+   * Called when the queue closes. It only waits for the cancels, because the `OutcomeWatch` rejects the pending
+   * requests.
+   */
   async stop(): Promise<Released> {
     await this.#waitBriefly(Promise.all(this.#cancels))
     this.#queue.hints.leave(this)
     return NOTHING_RELEASED
   }
 
-  /** Ends the enqueue of a failed request at its usual time. With `waitForStoreMs`, its repeats would keep the process alive. */
+  /**
+   * Aborts the enqueue of a failed request at the time `at`, when an enqueue normally times out. With a long
+   * `waitForStoreMs`, its retries would otherwise keep the process alive.
+   */
   #endTries(tries: AbortController, stored: Promise<unknown>, at: number): void {
     const { clock } = this.#queue
     const timer = clock.after(Math.max(0, at - clock.now()), () => tries.abort())
@@ -98,7 +107,7 @@ export class Requester<T> implements Member {
     stored.then(stopTimer, stopTimer)
   }
 
-  /** Makes a close wait for a cancel. */
+  /** Registers a pending cancel, so that `queue.close()` waits for it. */
   #track(cancelling: Promise<void>): Promise<void> {
     const { hints } = this.#queue
     const cancel = cancelling.then(() => {
@@ -117,14 +126,17 @@ export class Requester<T> implements Member {
       reject(error)
     })
     await ended.catch(() => {})
-    // If the cancel fails, the store removes the request at its timeout.
+    // A failure of the cancel is ignored, because the store also deletes the request at its timeout.
     if (!isRefused)
       await this.#queue.calls
         .change((driver, token) => driver.cancel(id, token), { subjects: [{ id }] })
         .catch(() => {})
   }
 
-  /** Before it has answered the enqueue, the store may not know the request. */
+  /**
+   * Reads the reply. It first waits for the enqueue to be confirmed, because until then the store may report the
+   * request as unknown.
+   */
   async #read({ id, resolve, reject }: Waiter, stored: Promise<unknown>, left: AbortSignal): Promise<void> {
     const { clock, storeWaits } = this.#queue
     const beganAt = clock.now()
@@ -133,7 +145,7 @@ export class Requester<T> implements Member {
       const outcome = await readOutcome(this.#watch, id, false, left)
       if (outcome.state !== 'pending') resolve(outcome)
     } catch (error) {
-      // After an outage, the next poll reads the reply.
+      // An outage does not fail the request: a later poll reads the reply.
       if (error instanceof BackendUnavailableError) storeWaits?.warnIfLong(clock.now() - beganAt, error)
       else if (!isCodecOutage(error)) reject(error)
     }

@@ -6,25 +6,38 @@ import { DEFAULT_DRAIN } from '../engine/source/default-drain.ts'
 import { ProcessSignals } from './shutdown/process-signals.ts'
 
 /**
- * Returns the options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker` needs none of them.
+ * Returns options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker`
+ * does this by itself, and does not need them.
  *
- * At the first signal the worker stops claiming. As under `runWorker`, the messages in flight get a `drainMs` of 5 s to finish, and then a
- * `graceMs` of 2 s. A second signal releases those messages at once, and a third ends the process. If you give no `drainMs` here, a source
- * with a longer one keeps its own. Signals within half a second of the first count as one. So does the signal that a framework such as Nest
- * sends again after its clean-up.
+ * 1. At the first signal, the worker stops claiming. Messages in flight get 5 s to finish (`drainMs`). Then their
+ *    signals abort, and they get another 2 s (`graceMs`).
+ * 2. A second signal releases those messages immediately.
+ * 3. A third signal ends the process.
  *
- * Call it once, and pass the result to all workers of the process. Its listeners do not keep the process alive. They replace Node's default
- * exit on a signal for the rest of the process, so close your servers when the workers have ended.
+ * Signals within half a second of the first are ignored, and so is the signal that a framework such as Nest sends again
+ * after its clean-up. If you pass no `drainMs`, a source that has a longer one keeps it.
  *
- * For a loop or a subscriber, pass the result to the source, which then ends without an error, unless it has an `until`.
- * In a `merge`, pass it to each source.
+ * Call this function once, and pass the result to all workers of the process. Its listeners do not keep the process
+ * alive, but they permanently disable Node's default exit on a signal. So close your servers when the workers have
+ * finished.
+ *
+ * For a loop or a subscriber, pass the result to the source, which then ends without an error, unless it has an
+ * `until`. With `merge`, pass it to each source.
  *
  * @example
  * ```ts
- * await orders.work(ship, { concurrency: 8, ...gracefulShutdown() })
+ * const shutdown = gracefulShutdown()
  *
- * for await (const order of orders.source(gracefulShutdown()))
- *   await ship(order).then(() => (order.signal.aborted ? order.release() : order.ack()), order.fail)
+ * void invoices.work(send, { concurrency: 8, ...shutdown })
+ *
+ * for await (const delivery of orders.source(shutdown)) {
+ *   try {
+ *     await ship(delivery)
+ *     await delivery.ack()
+ *   } catch (error) {
+ *     await delivery.fail(error)
+ *   }
+ * }
  * ```
  */
 export function gracefulShutdown(

@@ -1,5 +1,9 @@
 /**
- * Warns when all calls of a step fail. The warning of a single attempt comes once a minute, and looks the same for one bad message.
+ * Warns when every call of a pipeline step fails, as after a bad deploy. `runWorker` checks this after each report,
+ * unless the user has passed `onFailure`.
+ *
+ * The ordinary warning about a failed attempt is not enough: it appears at most once a minute, so it looks the same
+ * whether one message fails or all of them do.
  */
 import type { FlowReport } from '../../contract/monitoring/report.ts'
 import { healthOf } from '../../engine/reports/health.ts'
@@ -14,7 +18,7 @@ export function warnOfMassFailure(scope: Scope, report: FlowReport): void {
   lastReports.set(scope, report)
   for (const [index, details] of report.details.entries()) {
     const { newFailures: count, lastError: error = 'unknown' } = details
-    // Retries alone are no news.
+    // Warn only if further messages have failed since the previous report. Retries of the same messages do not count.
     if (!count || count === before?.details[index]?.newFailures || healthOf(details) !== 'all-fail') continue
     source.reporter.warn('all-calls', { step: report.steps[index]?.name ?? '', count, error })
   }

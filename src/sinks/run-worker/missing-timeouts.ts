@@ -1,10 +1,16 @@
-/** Names the setting that `runWorker` cannot choose for its user: `timeoutMs` on a step. */
+/**
+ * Warns when a call seems to hang in a step that has no `timeoutMs`. `runWorker` checks this after each report, because
+ * it cannot choose a safe default timeout for the user.
+ */
 import type { Scope } from '../../engine/source/scope.ts'
 
-/** `runWorker` warns of a call that has run for this long in a step without `timeoutMs`. @limit A worker */
+/**
+ * `runWorker` warns about a call that has run for this long in a step without `timeoutMs`.
+ * @limit A worker
+ */
 const HANGING_MS = 60_000
 
-/** The meters of the steps that have had their warning. */
+/** The meters (one for each step) for which the warning was already emitted, so that each step warns only once. */
 const warned = new WeakSet<object>()
 
 export function warnOfMissingTimeouts({ options, sources }: Scope): void {

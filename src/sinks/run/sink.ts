@@ -1,6 +1,8 @@
 /**
- * Runs a flow to its end, and returns a summary of all consumers behind it. It plugs shared lanes and reports into the
- * core.
+ * The core of every sink that `runAs` starts: reads a flow to its end, shuts it down when a signal aborts, and returns
+ * a summary of all its consumers.
+ *
+ * It also passes the optional features, key isolation and performance reports, into the engine's `Scope`.
  */
 
 import { isAbortError } from 'abort-controller-x'
@@ -28,7 +30,7 @@ import { disposalsBehind } from '../../engine/store/disposal.ts'
 
 export type Each<T> = (value: T, index: number) => unknown
 
-/** How one sink differs from `run`. */
+/** The ways in which a sink such as `drain`, `forEach` or `runWorker` differs from `run`. */
 export interface SinkKind<T> extends Pick<ScopeOptions, 'untilEmpty' | 'until' | 'readSource'> {
   readonly each?: Each<T>
   readonly publishesByDefault?: boolean
@@ -36,8 +38,9 @@ export interface SinkKind<T> extends Pick<ScopeOptions, 'untilEmpty' | 'until' |
 }
 
 /**
- * Runs a flow, and stops it when a signal aborts. Resolves when the flow has ended or was stopped, and every message is
- * settled or back in its queue. Rejects at that same moment if the stop has left the flow unfinished.
+ * Runs a flow, and shuts it down when a signal aborts. Resolves once the flow has ended, and every message is settled
+ * or back in its queue. It rejects at that point instead if the flow was meant to run to completion, and was shut down
+ * early.
  */
 export async function sink<T>(
   observable: Observable<T>,
@@ -47,7 +50,7 @@ export async function sink<T>(
   const { signal, killSignal, onReport, publishReports, reportEveryMs = 5_000 } = options
   const flow = asFlow(observable)
 
-  // Prepare the reports.
+  // Set up the performance reports, if anything uses them.
   const pace = { everyMs: reportEveryMs, mayRest: options.reportEveryMs === undefined }
   const publisher =
     (publishReports ?? publishesByDefault) ? new ReportPublisher(pace, publishReports === true) : undefined
@@ -63,7 +66,7 @@ export async function sink<T>(
     meters?.stop()
   }
 
-  // Make the scope, and start the sources.
+  // Create the `Scope`, which tracks all consumers of this flow, and open the sources.
   const left = Promise.withResolvers<void>()
   const leave = (): Promise<void> => {
     if (!signal?.aborted && !killSignal?.aborted) void stop({})
@@ -84,12 +87,14 @@ export async function sink<T>(
   if (scope.wasStopped) return resultOf(scope, isScript(flow, ofScope))
 
   const { reader, subscribeInputs } = scope.open((inner) => flow.read(inner))
-  // Otherwise a test of two virtual weeks would halt for each report that only `runWorker` has asked for.
+  // In virtual time, let reports become rare while the flow is idle, unless the user has asked for them. Otherwise a
+  // test that simulates two weeks would have to stop for every report.
   meters?.start(reportEveryMs, flow.clock !== REAL_CLOCK && !onReport && !publishReports)
 
-  // A stop closes the consumers first, and then waits for the operators downstream of the handler.
+  // A shutdown closes the consumers first, and then waits for the operators downstream of the handler.
   const stop = async (how: StopOptions) => {
-    // The lanes run empty from now on, and a report would blame a step for that.
+    // Stop reporting first. The steps run out of work during a shutdown, and a report would wrongly name one of them as
+    // the bottleneck.
     stopReports()
     letFinish(flow.clock, left.promise)
     const graceEndsAt = scope.stop(how)
@@ -98,7 +103,7 @@ export async function sink<T>(
     for (const { onStop } of scope.tails) onStop?.(afterResults.then(() => !scope.isCut))
     await closing
     await awaitOperators(scope, afterResults, graceEndsAt, flow.clock)
-    // Also ends a flow that has no consumer of a queue.
+    // Closing the reader also ends a flow that does not read from any queue.
     await reader.return()
   }
 
@@ -117,7 +122,8 @@ export async function sink<T>(
     await reading
   } catch (error) {
     disposals = disposalsBehind(error)
-    // The source's own signal has stopped the source. Like an abort of the sink's signal, that is not an error.
+    // If a source's own signal has aborted, that is a normal shutdown, as with the sink's signal. Any other error is
+    // rethrown.
     takeForStop(error, scope)
   } finally {
     await reader.return()
@@ -130,7 +136,10 @@ export async function sink<T>(
   return scope.interruption?.throwLast() ?? resultOf(scope, scope.isUnfinished)
 }
 
-/** Call it when the consumers of a stop have closed. Resolves when the RxJS operators have completed, or must be cut. */
+/**
+ * Waits for the RxJS operators downstream of the handler, after a shutdown has closed the consumers. Resolves when they
+ * have completed, or when they must be unsubscribed without completing.
+ */
 async function awaitOperators(
   scope: Scope,
   afterResults: Promise<void>,
@@ -138,11 +147,12 @@ async function awaitOperators(
   clock: Clock,
 ): Promise<void> {
   if (scope.isUnfinished) await afterResults.then(() => scope.beforeCut())
-  // A buffer downstream of an endless stream passes its acked messages on only now.
+  // An operator that buffers an endless stream emits its acked messages only now, so wait for that work too.
   else if (scope.hasAckedWork) await afterResults.then(clock.yieldToEventLoop).then(() => scope.closed())
   const tails = [...scope.tails].filter(({ origin }) => origin)
   if (scope.isCut && tails.length > 0) await afterResults.then(() => warnOfCut(scope.tails, 'grace'))
-  // The sources complete now. So an operator such as `bufferTime` passes on the results that it holds.
+  // Complete the sources, so that an operator such as `bufferTime` emits the results that it still holds. Wait until
+  // the grace period ends at the latest.
   else for (const tail of tails) if (!(await tail.awaitUntil(graceEndsAt))) break
 }
 
@@ -150,7 +160,10 @@ function isScript(flow: object, { untilEmpty }: SinkKind<never>): boolean {
   return untilEmpty ?? hasGoal(flow)
 }
 
-/** Rethrows any other error, also the rejection of a sink that runs inside this one. */
+/**
+ * Treats the `CancelledError` of an aborted source as a normal shutdown. Rethrows any other error, including the
+ * `'unfinished'` error of a sink that is nested in this one.
+ */
 function takeForStop(error: unknown, scope: Scope): void {
   if (!(error instanceof CancelledError) || error.phase === 'unfinished') throw error
   if (!(error instanceof CutError)) scope.onAborted()
@@ -158,19 +171,23 @@ function takeForStop(error: unknown, scope: Scope): void {
 
 function resultOf({ summary, options: { signal, killSignal } }: Scope, isUnfinished: boolean): SinkSummary {
   if (!isUnfinished) return summary
-  // A script that does not catch this error prints it at each Ctrl-C. Frames would make that look like a bug.
+  // A script that does not catch this error prints it at every Ctrl-C. Remove the stack frames, which would make it
+  // look like a bug.
   const reason = signal?.reason ?? killSignal?.reason
   const error = new CancelledError('unfinished', reason === undefined || isAbortError(reason) ? {} : { cause: reason })
   error.stack = String(error)
   throw error
 }
 
-/** Arms the warning of a forgotten ack, if a delivery reaches the end of the flow unsettled. */
+/** If a delivery reaches the end of the flow unsettled, enables the warning about a forgotten ack. */
 function expectSettled(value: unknown, scope: Scope): void {
   if (value && tryDeliverAll(value)?.deliveries.some((delivery) => !delivery.settled)) scope.expectSettlement()
 }
 
-/** Calls `each` as the body of a loop. So when it throws, a delivery that it has not settled has failed. */
+/**
+ * Calls `each` inside a real `for await` loop, so that it behaves like a loop body: if it throws, its unsettled
+ * delivery fails.
+ */
 async function callForEach<T>(values: FlowIterator<T>, each: Each<T>): Promise<void> {
   let index = 0
   for await (const value of { [Symbol.asyncIterator]: () => values })

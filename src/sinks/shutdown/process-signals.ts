@@ -1,20 +1,25 @@
 /**
- * Turns SIGTERM and SIGINT into two abort signals.
+ * Converts SIGTERM and SIGINT into two `AbortSignal`s, for `runWorker` and `gracefulShutdown()`. The first process
+ * signal aborts `signal`, which starts a graceful shutdown. The second aborts `killSignal`, and removes the listeners,
+ * so that a third ends the process.
  *
- *     listening ──a signal──▶ stopping ──the user's second signal──▶ killed, and Node gets the third
- *
- * Two kinds of second signals do not come from the user, and change nothing:
+ * Two kinds of repeated signal do not come from the user, and so do not count as the second:
  *
  * - An *echo*. Under npm or tsx, one Ctrl-C arrives twice: from the terminal, and from the parent process.
- * - A *resend*. After its own clean-up, a framework such as Nest removes its listener, and sends the signal again to end the process.
+ * - A *resend*. After its own clean-up, a framework such as Nest removes its listener, and sends the signal again to
+ *   end the process.
  */
 import { REAL_CLOCK, sleep } from '../../contract/runtime/clock.ts'
 
 const NAMES = ['SIGTERM', 'SIGINT'] as const
 const ECHO_MS = 500
-/** The time for the program's clean-up, after a signal that may be an echo or a resend. */
+/**
+ * How long the program gets for its own clean-up before `#passOn` re-raises a SIGINT that may have been only an echo.
+ */
 const CLEAN_UP_MS = 10_000
-/** Marks our listeners, also for a second copy of the package. */
+/**
+ * Marks Millrace's signal listeners. It is a global symbol, so that a second copy of the package recognises them too.
+ */
 const OURS = Symbol.for('millrace.signal-listener')
 
 type Name = (typeof NAMES)[number]
@@ -37,7 +42,10 @@ export class ProcessSignals {
     for (const name of NAMES) process.on(name, this.#listener)
   }
 
-  /** The operating system has sent a signal. After the `process.emit('SIGTERM')` of a test, the process is meant to go on. */
+  /**
+   * Whether the first signal came from the operating system. It is false for a test's `process.emit('SIGTERM')`, after
+   * which the process should keep running.
+   */
   get shouldExit(): boolean {
     return this.#first?.isReal ?? false
   }
@@ -48,8 +56,9 @@ export class ProcessSignals {
   }
 
   /**
-   * Fulfils when no echo of a Ctrl-C can come any more. Node tells a listener no sender, so until then a program cannot exit by a signal
-   * to itself: that signal would count as the echo.
+   * Resolves when the time for a duplicate (echo) of a Ctrl-C has passed. Node does not tell a listener who sent a
+   * signal. So until then, a program could not exit by sending itself SIGINT, because that would be mistaken for the
+   * echo.
    */
   waitForEcho(): Promise<void> | undefined {
     if (this.echoLeftMs === 0) return this.#echoEnded
@@ -60,7 +69,10 @@ export class ProcessSignals {
     return this.#echoEnded
   }
 
-  /** Gives the signals back to Node. After a Ctrl-C, SIGINT follows when the echo is over, because the echo would kill the clean-up. */
+  /**
+   * Removes the listeners, which restores Node's default exit on a signal. After a Ctrl-C, the SIGINT listener stays
+   * until no echo can arrive, because the echo would kill the process during its clean-up.
+   */
   release(): void {
     this.#isReleased = true
     process.off('SIGTERM', this.#listener)
@@ -73,7 +85,8 @@ export class ProcessSignals {
     const first = this.#first
     const isResend = name === first.name && countOtherListeners(name) < this.#otherListeners
     this.#hadOtherListener ||= countOtherListeners('SIGINT') > 0
-    // Counts after all listeners have run, so that a `process.once` does not look like a framework.
+    // Count the other listeners only after they have all run. A `process.once` listener has removed itself by then, so
+    // it is not mistaken for a framework that removes its listener to resend the signal.
     REAL_CLOCK.afterMicrotasks(() => {
       this.#otherListeners = countOtherListeners(first.name)
     })
@@ -86,8 +99,11 @@ export class ProcessSignals {
   }
 
   /**
-   * A listener that does not wait for the worker may resend a Ctrl-C while we only wait for the echo. That signal must still end the
-   * process. After a `process.once`, a resend looks like an echo, so the program first gets time for its clean-up.
+   * Re-raises a SIGINT that arrived after `release()`, while our listener was only waiting for an echo. Another
+   * listener may have resent the signal to end the process, and we must not swallow it.
+   *
+   * After a `process.once` listener, a resend cannot be told from an echo. In that case the program first gets
+   * `CLEAN_UP_MS` for its clean-up.
    */
   async #passOn(isResend: boolean): Promise<void> {
     if (!this.#hadOtherListener) return

@@ -1,9 +1,13 @@
 /**
- * Sizes the calls with which `toQueue` stores parts in a bounded queue, unless it has `waitForRoom`.
+ * Decides how many parts `toQueue` stores in each request when the target queue has a `maxLength` or `maxBytes`, and
+ * the flow does not wait for capacity (`waitForRoom`). `PartWriter` asks it before each request.
  *
- * Say a file has 600 rows, and the target holds 100. Its worker keeps up with single rows, but one call with 500 rows would
- * overflow the queue. So such a call, a *burst*, takes only the rows that fit. When none fit, the writer waits for room: at
- * most as long as single calls would have taken, and never over 10 s. Then the rows go one by one.
+ * For example, a file has 600 rows, and the target holds 100 messages. The target's worker could keep up with rows that
+ * arrive one by one, but a single request with 500 rows would overflow the queue. So each request, called a *burst*,
+ * takes only the rows that fit.
+ *
+ * When no row fits, the writer waits for capacity. It waits at most as long as its bursts have saved compared with
+ * single-row requests, and never over 10 s. After that, it sends the rows one by one.
  */
 
 import type { NewMessage } from '../../contract/driver/driver.ts'
@@ -12,7 +16,7 @@ import { sizeOf } from '../../contract/settings/ceilings.ts'
 import type { AnyQueue } from '../../engine/store/open-queue.ts'
 import { BurstRoom } from './burst-room.ts'
 
-/** A queue without workers delays its overflow by this time at most. */
+/** The longest wait for capacity. If the target has no workers, this is how much later the overflow is reported. */
 const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 
@@ -22,14 +26,20 @@ export class BurstPacer {
   readonly #bytes = new BurstRoom()
   #savedCalls = 0
   #hasLackedRoom = false
-  /** The duration of the last burst. Near the bound a burst is small, and takes about as long as a call with one part. */
+  /**
+   * How long the last burst took. It estimates the duration of a single-part request, because bursts are small when the
+   * queue is nearly full.
+   */
   #callMs = 0
 
   constructor(target: AnyQueue) {
     this.target = target
   }
 
-  /** How many of these messages the next call takes. 0: they go one by one. Never rejects. */
+  /**
+   * Resolves to how many of these messages the next request should store, or to 0 if they should be sent one by one. It
+   * may wait for capacity first. Never rejects.
+   */
   async nextSize(messages: readonly NewMessage[], isWanted: () => boolean): Promise<number> {
     if (messages.length === 1 && this.#savedCalls === 0) return 0
     const { clock } = this.target
@@ -58,11 +68,14 @@ export class BurstPacer {
 
   #onBurst(rooms: readonly BurstRoom[], size: number): void {
     for (const room of rooms) room.onSent(size)
-    // The read of the room has cost a call too.
+    // Two requests, one to read the free capacity and one for the burst, have replaced `size` single-part requests.
     this.#savedCalls = Math.max(0, this.#savedCalls + size - 2)
   }
 
-  /** The bursts of another worker may have filled the queue, so the first wait counts all its messages as saved calls. */
+  /**
+   * Called when no part fits. Another worker's bursts may have filled the queue, so the first time, every message in
+   * the queue counts as a saved request, which lets this writer wait too.
+   */
   #onLackOfRoom(rooms: readonly BurstRoom[], readMs: number): void {
     if (!this.#hasLackedRoom)
       this.#savedCalls = Math.max(this.#savedCalls, ...rooms.map(({ usedPlaces }) => usedPlaces))
@@ -70,12 +83,15 @@ export class BurstPacer {
     this.#callMs ||= readMs
   }
 
-  /** The queue overflows even at the slow pace, and its user has chosen to keep the newest messages. */
+  /**
+   * Whether the queue is full and has `whenFull: 'dropOldest'`. It would then overflow even if the parts were sent one
+   * by one, so they may as well be sent together.
+   */
   #dropsAnyway(rooms: readonly BurstRoom[]): boolean {
     return rooms.some(({ isFull }) => isFull) && this.target.settings?.limits.whenFull === 'dropOldest'
   }
 
-  /** One for each bound that the queue has. */
+  /** Reads how full the target is, and returns a `BurstRoom` for each limit that it has (`maxLength`, `maxBytes`). */
   async #readRooms(messages: readonly NewMessage[]): Promise<BurstRoom[]> {
     const { target } = this
     await target.refreshSettings()

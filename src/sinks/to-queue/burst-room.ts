@@ -1,26 +1,36 @@
 /**
- * How many of the waiting parts one call of `toQueue` may store under one bound of its queue: `maxLength` or `maxBytes`.
+ * Computes how many of the waiting parts one request of `toQueue` may store, given one limit of the target queue:
+ * `maxLength` or `maxBytes`. `BurstPacer` keeps one instance for each limit.
  *
- * Other workers see the same free room at the same time. So a call takes only a share of that room, and leaves the last places free.
+ * Other workers see the same free capacity at the same time. So a request uses only a share of it, and leaves a reserve
+ * for their requests.
  */
 
-/** This many workers can take their share at once. More would need more calls for the same parts. */
+/**
+ * How many workers can each use their share of the free capacity at once without overflowing it. A higher number would
+ * make the shares smaller, and need more requests.
+ */
 const WRITERS = 8
-/** With fewer free places, a share has less than two parts. */
+/** With space for fewer parts than this, a worker's share would be less than two parts. */
 const NEARLY_FULL = 2 * WRITERS
 
-/** Counts either messages or bytes. */
+/** Tracks the capacity under one limit. All amounts are in messages for `maxLength`, and in bytes for `maxBytes`. */
 export class BurstRoom {
   #used = 0
   #free = 0
-  /** The size of each part that waits. */
+  /** The size of each waiting part. */
   #sizes: readonly number[] = []
   #sentParts = 0
   #sent = 0
   #largest = 0
-  /** The amount that this writer has sent since the queue was empty. `undefined` if another writer or a worker has changed the queue. */
+  /**
+   * The amount that this writer has stored since the queue was last empty. `undefined` if another producer or a
+   * consumer has changed the queue since.
+   */
   #own: number | undefined
-  /** Without another writer, the next read finds at most this amount. */
+  /**
+   * The highest usage that the next read can find if no other producer writes. A higher usage reveals another producer.
+   */
   #expected = Number.POSITIVE_INFINITY
   #hasMetWriter = false
 
@@ -32,12 +42,12 @@ export class BurstRoom {
     return this.#countWithin(this.#free) === 0
   }
 
-  /** 0 if the parts should wait for more room. */
+  /** How many parts the next request may store. 0 means that they should wait for more capacity. */
   get burstSize(): number {
     const isAlone = Boolean(this.#own)
     if (this.#countLeaving(NEARLY_FULL - 1) > 0)
       return Math.max(1, this.#countWithin(this.#free / (isAlone ? 2 : WRITERS)))
-    // If all parts fit, a wait would gain nothing.
+    // The queue is nearly full, so wait, unless all waiting parts fit. In that case, waiting would gain nothing.
     if (this.#countLeaving(isAlone ? 0 : WRITERS - 1) < this.#sizes.length) return 0
     return isAlone ? this.#sizes.length : 1
   }
@@ -60,12 +70,18 @@ export class BurstRoom {
     if (this.#own !== undefined) this.#own += amount
   }
 
-  /** The mean size of a part. With the largest size, one large row would make an empty queue look full. */
+  /**
+   * The mean size of a part, which converts capacity into a number of parts. With the largest size instead, one large
+   * row would make an empty queue look full.
+   */
   get #placeSize(): number {
     return Math.max(1, (this.#sent + sumOf(this.#sizes)) / (this.#sentParts + this.#sizes.length))
   }
 
-  /** Each other writer may be sending its largest part. While no such writer has shown, half the bound stays usable. */
+  /**
+   * The capacity to reserve for other producers, each of which may be sending a part of the largest size. Until another
+   * producer has been detected, the reserve is at most half of the limit.
+   */
   get #roomOfOthers(): number {
     if (this.#own !== undefined) return 0
     if (this.#hasMetWriter) return (WRITERS - 1) * Math.max(...this.#sizes)

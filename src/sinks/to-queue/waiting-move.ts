@@ -1,5 +1,6 @@
 /**
- * Moves a delivery for a `toQueue` with `waitForRoom`. While a target is full, the delivery keeps its claim and blocks its lane.
+ * Implements the `waitForRoom` option of `toQueue`: retries a move while the target queue is full. Meanwhile the
+ * delivery stays claimed and occupies its concurrency slot, which applies backpressure to the pipeline.
  */
 import type { Settlement } from '../../contract/api/delivery.ts'
 import type { ForwardTarget } from '../../contract/api/queue.ts'
@@ -13,7 +14,7 @@ import { pause, rethrowRefusal, retryWhileFull } from '../../engine/store/room.t
 
 type Handle = DeliveryHandle<unknown>
 
-/** Stores the entry in each queue, and acks the delivery. */
+/** Stores the entry in each target queue, waiting while one is full, and acks the delivery. */
 export async function moveWhenRoom<U>(
   cause: Handle,
   queues: readonly ForwardTarget<U>[],
@@ -28,7 +29,8 @@ export async function moveWhenRoom<U>(
   const send: StoreCopy = storePart ?? ((target, message) => repeat(() => storeAlone(target, message)))
   const how = { send, repeat, lastTry: () => acking }
   let carry: readonly CarriedMessage[] | undefined
-  // Only the ack is repeated, so middleware and the other backends get each copy once.
+  // Build the ack command only once, and retry only the ack. That way the middleware, and any target on another
+  // backend, get each copy once.
   const prepare = async (): Promise<Command> => {
     carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, entryFor(to), how)))).flatMap(
       (each) => each ?? [],
@@ -47,9 +49,11 @@ export async function moveWhenRoom<U>(
 }
 
 /**
- * Repeats `store` until it finds room. An abort releases the delivery.
+ * Retries `store` while the target queue is full. If the delivery's signal aborts, it releases the delivery and
+ * rejects.
  *
- * Each try is a heartbeat of the `waiting` deliveries. Otherwise `maxLeaseMs` would take backpressure for a handler that hangs.
+ * Each retry counts as progress for the `waiting` deliveries. Otherwise `maxLeaseMs` would mistake the backpressure for
+ * a hung handler.
  */
 export function whenRoom<R>(
   delivery: Handle,

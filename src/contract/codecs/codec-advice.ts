@@ -1,10 +1,13 @@
 /**
- * Advises on a payload that `json()` has refused.
+ * Builds the advice at the end of a `PayloadError`, when the `json()` codec has rejected a payload. `codec.ts` calls
+ * it. The right fix depends on the value: convert it, use `json({ strict: false })`, or join a transaction.
  */
 
 /**
- * Returns the sentence that ends the error, or `''` if no codec for JSON can store the payload. It advises
- * `strict: false` only if that keeps the content of each value in the payload, and not only of the refused one.
+ * Returns the sentence to append to the error, or `''` if even `JSON.stringify` cannot serialise the payload.
+ *
+ * It suggests `strict: false` only if that would preserve the content of every value in the payload, not just of the
+ * `refused` one.
  */
 export function remedyFor(payload: unknown, refused: unknown, option: string): string {
   if (typeof Object(refused).query === 'function')
@@ -31,7 +34,10 @@ export function remedyFor(payload: unknown, refused: unknown, option: string): s
     : `. Convert it to a JSON value, and also convert each ${type} in the payload`
 }
 
-/** `JSON.stringify` writes only own fields. A `Set`, an `Error` or a class with private fields has its content elsewhere. */
+/**
+ * Whether `JSON.stringify` would drop this value's content. It writes only own properties, so it loses the content of a
+ * `Set`, an `Error`, or a class with private fields.
+ */
 function losesContent(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false
   if (Object.prototype.toString.call(value) !== '[object Object]') return true

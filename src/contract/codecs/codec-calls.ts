@@ -1,8 +1,10 @@
 /**
- * Calls codecs and schemas, and tells their outages from their refusals.
+ * Calls a user's codec or schema, and distinguishes a temporary outage from an invalid value. The engine, the queue
+ * methods, the HTTP server and workflows call codecs through this file.
  *
- * A `RetryAfter` or a `BackendUnavailableError` of a codec says that a service is down, and nothing about the value. The error
- * travels on unchanged, perhaps through a handler. So this file remembers which errors have come from a codec.
+ * If a codec throws `RetryAfter` or `BackendUnavailableError`, a service that it needs is down, and the value is not at
+ * fault. The error is rethrown unchanged, and may pass through a handler. So a `WeakMap` records which errors came from
+ * a codec.
  */
 import { isAnyArrayBuffer } from 'node:util/types'
 import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from '../errors/errors.ts'
@@ -10,12 +12,15 @@ import { isolate } from '../runtime/background.ts'
 import { type AsyncCodec, bytes, JSON_CODEC } from './codec.ts'
 
 const DEFAULT_OUTAGE_MS = 1_000
-/** Otherwise `RetryAfter(0)` would make a busy loop. */
+/** The minimum wait after a codec's outage. Without it, `RetryAfter(0)` would cause a busy loop. */
 const MIN_OUTAGE_MS = 10
 
 const outages = new WeakMap<object, number>()
 
-/** How long to wait, if the error is the outage of a codec or a schema. */
+/**
+ * If the error reports an outage of a codec or a schema, returns how many milliseconds to wait. Otherwise returns
+ * `undefined`.
+ */
 export function codecOutageMsOf(error: unknown): number | undefined {
   return outages.get(error as object)
 }
@@ -30,12 +35,16 @@ export function encodeBy<T>(codec: AsyncCodec<T>, value: T): Uint8Array | Promis
 
 export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | Promise<T> {
   if (codec === JSON_CODEC) return JSON_CODEC.decode(stored) as T
-  // A binary codec may return views of its input. Through such a view, a handler could change the stored message.
+  // Give a custom codec a copy of the bytes. It may return views of its input, through which a handler could modify the
+  // stored message.
   const needsCopy = stored instanceof Uint8Array && codec.name !== JSON_CODEC.name && codec.name !== bytes().name
   return callCodec(() => codec.decode(needsCopy ? Uint8Array.prototype.slice.call(stored) : stored))
 }
 
-/** Fulfils with `undefined` if a codec or a schema refuses a value. An outage says nothing about the value, and rejects. */
+/**
+ * Runs `work`, and resolves to `undefined` if a codec or a schema rejects the value. It rethrows an outage of the
+ * codec, which says nothing about the value.
+ */
 export async function unlessRefused<R>(work: () => R | PromiseLike<R>): Promise<R | undefined> {
   try {
     return await work()
@@ -45,7 +54,10 @@ export async function unlessRefused<R>(work: () => R | PromiseLike<R>): Promise<
   }
 }
 
-/** Calls a function of a codec or a schema in an async context of its own. Any thenable becomes a promise. */
+/**
+ * Calls a function of a codec or a schema in its own async context, and records any outage error. A thenable result is
+ * converted to a native promise.
+ */
 export function callCodec<R>(work: () => R | PromiseLike<R>): R | Promise<R> {
   try {
     const answer = isolate(work)
@@ -56,7 +68,10 @@ export function callCodec<R>(work: () => R | PromiseLike<R>): R | Promise<R> {
   }
 }
 
-/** Checks the answer of `encode`. Web Crypto returns an `ArrayBuffer`. */
+/**
+ * Converts the result of a codec's `encode` to a `Uint8Array`, or throws. It accepts an `ArrayBuffer`, because Web
+ * Crypto returns those.
+ */
 export function asBytes(encoded: unknown, field: string): Uint8Array {
   if (encoded instanceof Uint8Array) return encoded
   if (isAnyArrayBuffer(encoded)) return new Uint8Array(encoded)

@@ -1,5 +1,9 @@
 /**
- * How payloads become bytes and come back.
+ * Defines the `Codec` interface, which converts payloads to bytes and back, and the built-in codecs `json()` and
+ * `bytes()`.
+ *
+ * It also has the strict JSON encoder behind `json()`, which rejects values that `JSON.stringify` would silently
+ * change. The engine, the HTTP server and workflows use that encoder for their own JSON values too.
  */
 import { describeValue, PayloadError } from '../errors/errors.ts'
 import { boolean, checkOptions } from '../validation/check-options.ts'
@@ -9,7 +13,7 @@ import { MAX_DEPTH, tooDeep } from './json-depth.ts'
 
 /** Encodes and decodes the payloads of a queue. */
 export interface Codec<T> {
-  /** Stored with the queue. Give a codec a new name when it writes another format. */
+  /** Identifies the format, and is stored with the queue. Change the name whenever the codec's format changes. */
   readonly name: string
   /** Throws a `PayloadError` for a value that `decode` would not return unchanged. */
   encode(value: T): Uint8Array
@@ -19,15 +23,16 @@ export interface Codec<T> {
 /**
  * A codec whose functions may be async, such as one that compresses or encrypts.
  *
- * An error of `decode` turns the message into a dead letter. While a service that the codec needs is down, throw a `RetryAfter` instead, or
- * a `BackendUnavailableError` for a wait of 1 s. No message then loses an attempt. The same holds for a schema.
+ * If `decode` throws, the message becomes a dead letter. So while a service that the codec needs is down, throw a
+ * `RetryAfter`, or a `BackendUnavailableError` to wait 1 s. No message then uses an attempt. The same applies to a
+ * schema.
  *
- * | the outage hits | what happens |
+ * | the codec is called for | what happens in an outage |
  * |---|---|
  * | a payload in a worker | The message returns to its position. That worker warns, and claims nothing during the wait |
  * | a handler's result, or `deadLetter({ to })` | The worker keeps the message, and encodes again after the wait |
- * | `forward` or `enqueue` in a handler | The handler runs again, as after its own `RetryAfter` |
- * | a value of a run | The run tries again later. A closure whose result could not be encoded runs again, with the same `id` |
+ * | `forward` or `enqueue` in a handler | The handler runs again, as if it had thrown the `RetryAfter` |
+ * | a value of a workflow run | The run tries again later. A `run.do` callback whose result could not be encoded runs again, with the same `id` |
  * | `receive`, `take` or a reply | The call waits, and rejects at its timeout |
  * | any other call | The call rejects with the error. The HTTP API responds with status 503 |
  */
@@ -38,15 +43,20 @@ export interface AsyncCodec<T> {
 }
 
 export interface JsonOptions {
-  /** With `false`, the codec stores what `JSON.stringify` writes, instead of refusing a value that JSON would change. Default true. */
+  /**
+   * Whether to reject values that would not survive a JSON round trip, such as a `Date`. Default true. With `false`,
+   * the codec stores whatever `JSON.stringify` writes.
+   */
   readonly strict?: boolean
 }
 
 /**
- * With `strict: false`, the codec for all values that `JSON.stringify` can write. A handler then gets a `Date` as a string, an instance
- * as a plain object, and `NaN` as `null`. A cycle, a `bigint`, a `Set` or a `Map` with content, and `undefined` itself cause a `PayloadError`.
+ * Returns a JSON codec. With `strict: false`, it accepts values that `JSON.stringify` changes: a handler receives a
+ * `Date` as a string, a class instance as a plain object, and `NaN` as `null`. It still throws a `PayloadError` for a
+ * circular reference, a `bigint`, a non-empty `Set` or `Map`, and a payload that is `undefined`.
  *
- * The stored format is that of `json()`, so only the writer needs this codec. A `schema` checks the value that the handler will get.
+ * The stored format is the same as with `json()`, so only producers need this codec. A `schema` validates the value
+ * that the handler will receive.
  *
  * @example
  * ```ts
@@ -56,16 +66,19 @@ export interface JsonOptions {
  */
 export function json<T = unknown>(options: JsonOptions | undefined): Codec<T>
 /**
- * The codec for JSON values: objects, arrays, strings, finite numbers, booleans and null.
+ * Returns the default codec, for JSON values: objects, arrays, strings, finite numbers, booleans and null.
  *
- * It refuses all values that JSON would change, such as a `Date`, a `Map`, an instance of a class or `NaN`. The `PayloadError`
- * names the path to the value. It also refuses more than 5,000 levels of objects and arrays. As in JSON, it leaves out a
- * property that is `undefined`, a symbol as a key, and the named properties of an array.
+ * It rejects any value that would not survive a JSON round trip, such as a `Date`, a `Map`, a class instance or `NaN`,
+ * with a `PayloadError` that names the path to the value. It also rejects more than 5,000 levels of nesting. Like
+ * `JSON.stringify`, it omits `undefined` properties, symbol keys, and the named properties of an array.
  *
- * It decodes UTF-8, and refuses other bytes. An integer beyond 2^53 from HTTP, the CLI, SQL or a broker arrives as a string, while a
- * `number` that this codec has stored comes back as a `number`. A fraction with more digits than a `number` holds arrives as the nearest
- * one, and a worker warns with the code `MILLRACE_PAYLOAD_CHANGED`. It does not warn of an exponent out of range, or of the 16th and
- * 17th digit of a fraction below 10¹³.
+ * When decoding, it accepts only UTF-8. JSON that was written through HTTP, the CLI, SQL or a broker may have numbers
+ * that JavaScript cannot represent:
+ *
+ * - An integer beyond 2^53 is decoded as a string. A `number` that this codec has stored always comes back as a
+ *   `number`.
+ * - A fraction with too many digits is rounded, and the worker warns with `MILLRACE_PAYLOAD_CHANGED`. It does not warn
+ *   about an exponent that is out of range, or about the 16th and 17th digits of a fraction below 10¹³.
  */
 export function json<T = unknown>(): Codec<T>
 export function json(options?: JsonOptions): Codec<unknown> {
@@ -77,10 +90,16 @@ export function bytes(): Codec<Uint8Array> {
   return BYTES_CODEC
 }
 
-/** `JSON.stringify` compares each container with all containers around it, so it gets only values of so many levels. */
+/**
+ * The maximum nesting depth for which we use `JSON.stringify`. Its cycle check compares each container with all its
+ * ancestors, which is slow for deep values.
+ */
 const MAX_SIMPLE_DEPTH = 64
 
-/** A value in its stored form. Millrace passes it on byte for byte, because a decode could round its numbers. */
+/**
+ * Wraps a value that is already encoded. Millrace passes its bytes on unchanged, because decoding and encoding them
+ * again could round numbers.
+ */
 export class Encoded {
   readonly bytes: Uint8Array
 
@@ -89,20 +108,26 @@ export class Encoded {
   }
 }
 
-/** Says whether a codec only stands in for one that this process lacks. It decodes for display, and not for a store. */
+/**
+ * Whether a codec is only a placeholder for a custom codec that this process does not have. Its output is fit for
+ * display, but must not be stored.
+ */
 export function isStandIn(codec: object): boolean {
   return 'isStandIn' in codec
 }
 
-/** Returns the codec if the program has written it. Such a codec may encrypt. @internal */
+/**
+ * Returns the codec if it is a user's custom codec, which may encrypt. Returns `undefined` for the built-in codecs and
+ * for placeholders. @internal
+ */
 export function ownCodec<C extends { readonly name: string }>(codec: C | undefined): C | undefined {
   return codec && codec.name !== 'json' && codec.name !== 'bytes' && !isStandIn(codec) ? codec : undefined
 }
 
-/** Drops a byte order mark, and throws for bytes that are no UTF-8. @internal */
+/** A strict decoder, which strips a byte order mark, and throws for invalid UTF-8. @internal */
 export const UTF8 = new TextDecoder('utf-8', { fatal: true })
 
-/** Returns `undefined` for bytes that are no UTF-8. @internal */
+/** Decodes UTF-8, or returns `undefined` if the bytes are invalid. @internal */
 export function textOf(bytes: Uint8Array): string | undefined {
   try {
     return UTF8.decode(bytes)
@@ -111,7 +136,7 @@ export function textOf(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** `json()`, for the path of each message. */
+/** The codec that `json()` returns. Hot paths use this constant directly. */
 export const JSON_CODEC: Codec<unknown> = {
   name: 'json',
   encode(value) {
@@ -133,7 +158,9 @@ export const LOOSE_JSON_CODEC: Codec<unknown> = {
   },
 }
 
-/** `JSON.stringify` writes `{}` for a `Set` or a `Map`, whatever that holds. */
+/**
+ * A replacer for `JSON.stringify` that throws for a non-empty `Set` or `Map`, which would otherwise be written as `{}`.
+ */
 function refuseCollection(name: string, value: unknown): unknown {
   if (!(value instanceof Set || value instanceof Map) || value.size === 0) return value
   const where = name === '' ? 'is' : `has, at ${describeValue(name)},`
@@ -141,7 +168,7 @@ function refuseCollection(name: string, value: unknown): unknown {
   throw new PayloadError('payload', value, problem)
 }
 
-/** Encodes as `JSON.stringify` does. A `PayloadError` names `field`. */
+/** Encodes a value with `JSON.stringify`. If that fails, it throws a `PayloadError` that names `field`. */
 export function encodeLooseJson(value: unknown, field: string): Uint8Array {
   let text: string | undefined
   try {
@@ -154,7 +181,10 @@ export function encodeLooseJson(value: unknown, field: string): Uint8Array {
   return Buffer.from(text)
 }
 
-/** Encodes as `json()` does. A `PayloadError` names `field`, and the `option` that takes another codec for this field. */
+/**
+ * Encodes a value as strictly as `json()` does. A `PayloadError` names `field`, and may suggest another codec for the
+ * queue option `option`.
+ */
 export function encodeJson(value: unknown, field: string, option?: CodecOption): Uint8Array {
   try {
     return Buffer.from(isSimple(value, 0) ? JSON.stringify(value) : new Writer(field, option).write(value))
@@ -171,7 +201,7 @@ const BYTES_CODEC: Codec<Uint8Array> = {
   encode(value) {
     if (!(value instanceof Uint8Array))
       throw new PayloadError('payload', value, `must be a Uint8Array, not ${describeValue(value)}`)
-    // A copy, so that a caller who reuses the buffer does not change what is stored.
+    // Copy the bytes, so that a caller who reuses the buffer does not change the stored message.
     return new Uint8Array(value)
   },
   decode(stored) {
@@ -180,45 +210,58 @@ const BYTES_CODEC: Codec<Uint8Array> = {
 }
 
 /**
- * A buffer of the same memory.
+ * Returns a `Buffer` view of the same memory, without copying.
  *
- * @internal The published types must not need those of Node.
+ * @internal Hidden, because the published types must compile without Node's types.
  */
 export function asBuffer(stored: Uint8Array): Buffer {
   return stored instanceof Buffer ? stored : Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength)
 }
 
-/** Writes a value as JSON, with the text of each `Encoded` in it as it is. Throws a `PayloadError` where `json()` does. */
+/**
+ * Like `JSON.stringify`, but inserts the bytes of each `Encoded` value verbatim. It throws a `PayloadError` for the
+ * same values as `json()`.
+ */
 export function stringify(value: unknown): string {
   return isSimple(value, 0) ? JSON.stringify(value) : new Writer('payload').write(value)
 }
 
-/** Wraps stored bytes for `stringify`, on one line. Returns `undefined` if they are no JSON in UTF-8. */
+/**
+ * Wraps stored JSON bytes as an `Encoded` for `stringify`, with line breaks removed. Returns `undefined` if the bytes
+ * are not valid JSON in UTF-8.
+ */
 export function storedJson(bytes: Uint8Array): Encoded | undefined {
   try {
     const text = UTF8.decode(bytes)
     JSON.parse(text)
-    // JSON has a line break only between its tokens.
+    // Removing line breaks is safe, because valid JSON has them only between tokens.
     return new Encoded(Buffer.from(text.replace(/[\r\n]/g, '')))
   } catch {
     return undefined
   }
 }
 
-/** Whether `JSON.stringify` writes a value quickly and without a change. Nearly all payloads are such values. */
+/**
+ * Whether a value can take the fast path through `JSON.stringify`: it is shallow, and survives a round trip. Nearly all
+ * payloads qualify.
+ */
 function isSimple(value: unknown, depth: number): boolean {
   if (typeof value === 'object' && value !== null) return depth < MAX_SIMPLE_DEPTH && hasSimpleItems(value, depth + 1)
   return isScalar(value) && !Object.is(value, -0)
 }
 
-/** A function of its own, so that the compiler can inline `isSimple`, and a scalar costs no call. */
+/**
+ * Checks the items of a container. It is a separate function so that V8 can inline `isSimple`, and a scalar item costs
+ * no function call.
+ */
 function hasSimpleItems(value: object, depth: number): boolean {
   if (!isContainer(value)) return false
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index += 1) if (!isSimple(value[index], depth)) return false
     return true
   }
-  // Faster than `Object.keys`. An inherited name can only send the value to the `Writer`, which ignores that name.
+  // `for…in` is faster than `Object.keys`. It also visits inherited properties, but at worst that sends the value to
+  // the slower `Writer`, which ignores them.
   for (const name in value) {
     const item = value[name]
     if (item !== undefined && !isSimple(item, depth)) return false
@@ -236,20 +279,24 @@ function isContainer(value: unknown): value is Container {
   if (typeof value !== 'object' || value === null || typeof (value as Container)['toJSON'] === 'function') return false
   if (Array.isArray(value)) return true
   const prototype = Object.getPrototypeOf(value)
-  // The prototype of plain objects is the one whose own prototype is null, in every realm.
+  // Also accept a plain object from another realm, whose prototype is that realm's `Object.prototype`.
   return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null
 }
 
-/** A container whose end is not written yet. */
+/** An array or object that the `Writer` has opened, but not yet closed. */
 interface Level {
   readonly container: Container
-  /** `undefined` for an array. */
+  /** The property names to write, or `undefined` for an array. */
   readonly names: readonly string[] | undefined
   readonly length: number
   index: number
 }
 
-/** Writes all other values, or names the part at fault. It has a stack of its own, so `MAX_DEPTH` holds for every caller. */
+/**
+ * The slow path of the JSON encoder, for values that `isSimple` rejects. It writes them, or throws a `PayloadError`
+ * with the path to the invalid part. It uses an explicit stack instead of recursion, so `MAX_DEPTH` applies however
+ * deep the caller's stack is.
+ */
 class Writer {
   readonly field: string
   readonly option?: CodecOption | undefined

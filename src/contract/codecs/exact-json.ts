@@ -1,6 +1,10 @@
 /**
- * Reads JSON without rounding its numbers. `JSON.parse` checks the syntax, and a second pass walks the tokens of the valid text,
- * and copies them. A reviver would get each number's text too, but no repeated name, and deep nesting would overflow its stack.
+ * Parses and copies JSON without rounding its numbers. The HTTP server and the CLI use it for input from other
+ * programs, which may contain 64-bit ids.
+ *
+ * `JSON.parse` checks the syntax, and a second pass walks over the tokens of the valid text. A reviver could also see
+ * the source text of each number, but it would miss duplicate property names, and deep nesting would overflow the
+ * stack.
  */
 import { describeValue, PayloadError } from '../errors/errors.ts'
 import { MAX_DEPTH, tooDeep } from './json-depth.ts'
@@ -8,13 +12,19 @@ import { endOfString } from './json-syntax-errors.ts'
 
 const INTEGER = /^-?\d+$/
 
-/** Returns one value without white space. Throws a `SyntaxError` if the text is no JSON. */
+/**
+ * Returns a JSON text as bytes, with its whitespace removed and its numbers unchanged. Throws a `SyntaxError` if the
+ * text is not valid JSON.
+ */
 export function compact(text: string, field: string): Buffer {
   JSON.parse(text)
   return new Scanner(text).copyValue(field)
 }
 
-/** Parses valid JSON from outside. An integer beyond 2^53 becomes a string. Refuses any other number that would change. */
+/**
+ * Parses valid JSON from another program. An integer beyond 2^53 becomes a string. Any other number that parsing would
+ * round causes a `PayloadError`.
+ */
 export function parseExactly(text: string, field: string): unknown {
   return parseQuoting(text, (token) => {
     if (!isChangedFraction(token)) return isLongInteger(token)
@@ -23,7 +33,7 @@ export function parseExactly(text: string, field: string): unknown {
   })
 }
 
-/** Parses valid JSON, with a string in place of each chosen token. */
+/** Parses valid JSON, but turns each token that `isChosen` selects into a string. */
 export function parseQuoting(text: string, isChosen: (token: string) => boolean): unknown {
   const scanner = new Scanner(text)
   const tokens: string[] = []
@@ -35,12 +45,18 @@ export function isLongInteger(token: string): boolean {
   return INTEGER.test(token) && !Number.isSafeInteger(Number(token))
 }
 
-/** A number with an exponent counts as a fraction. */
+/**
+ * Whether the token is a non-integer number that parsing would round. A number with an exponent counts as a
+ * non-integer.
+ */
 export function isChangedFraction(token: string): boolean {
   return /^[-\d]/.test(token) && !INTEGER.test(token) && !isExact(token)
 }
 
-/** `5000.0` is exact. So is `0.10000000000000001`, because C and others print the `number` 0.1 with 17 digits. */
+/**
+ * Whether a number literal survives parsing. `5000.0` does. `0.10000000000000001` also counts as exact, because C and
+ * other languages print the double 0.1 with 17 digits.
+ */
 export function isExact(literal: string): boolean {
   const number = Number(literal)
   const isPrintedAs = (printed: string) => {
@@ -51,23 +67,26 @@ export function isExact(literal: string): boolean {
   return isPrintedAs(String(number)) || (!Number.isInteger(number) && isPrintedAs(number.toPrecision(17)))
 }
 
-/** The digits from the first that is not 0. */
+/** Returns the digits of a number literal, without its sign, point, exponent and leading zeros. */
 function digitsOf(number: string): string {
   return number.replace(/e.*|[-.]/gi, '').replace(/^0+/, '')
 }
 
-/** Walks the tokens of valid JSON. */
+/** A tokeniser for a text that is already known to be valid JSON. */
 export class Scanner {
   readonly text: string
   readonly #pattern = /[{}[\]:,"]|[\w.+-]+/g
-  /** No copy is longer than the text. */
+  /** The output buffer of `copyValue`. It has the size of the whole text, which no copied value can exceed. */
   #copy: Buffer | undefined
 
   constructor(text: string) {
     this.text = text
   }
 
-  /** Returns `''` at the end. A string gets its shortest form, because Python escapes each letter outside ASCII. */
+  /**
+   * Returns the next token, or `''` at the end. Strings are normalised to their shortest form, because Python escapes
+   * every non-ASCII character.
+   */
   next(): string {
     const found = this.#pattern.exec(this.text)
     if (found?.[0] !== '"') return found?.[0] ?? ''
@@ -76,7 +95,10 @@ export class Scanner {
     return token.includes('\\') ? JSON.stringify(JSON.parse(token)) : token
   }
 
-  /** Copies the next value. Refuses a name that an object has twice, because parsers differ on which value counts. */
+  /**
+   * Returns the next value as bytes, without whitespace. It rejects an object with a duplicate property name, because
+   * parsers disagree on which value wins.
+   */
   copyValue(field: string): Buffer {
     this.#copy ??= Buffer.allocUnsafe(Buffer.byteLength(this.text))
     const levels: (Set<string> | undefined)[] = []
@@ -87,7 +109,7 @@ export class Scanner {
       if (token === '}' || token === ']') levels.pop()
       if (token === ':') levels.push(withName(levels.pop() ?? new Set(), last, field))
       if (levels.length > MAX_DEPTH) throw tooDeep(field, undefined)
-      // A call of `write` costs more than all the rest.
+      // Copy single characters directly, because a call of `write` costs more than the rest of this loop.
       if (token.length === 1) this.#copy[size++] = token.charCodeAt(0)
       else size += this.#copy.write(token, size)
       last = token

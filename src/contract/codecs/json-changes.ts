@@ -1,32 +1,42 @@
 /**
- * Finds what `JSON.parse` changes in a stored payload: a number with too many digits.
+ * Detects numbers in a stored JSON payload that have too many digits for `JSON.parse`, such as 64-bit ids from another
+ * program. The `json()` codec then decodes long integers as strings, and the worker warns about rounded fractions.
  *
- * Each decode asks. Such a number has 16 characters or more, so the search reads only every 16th byte of a usual payload.
+ * The check runs on every decode, so it must be fast. An affected number has at least 16 characters, so the scan reads
+ * only every 16th byte of a typical payload.
  */
 import { isChangedFraction, isExact, isLongInteger, parseQuoting, Scanner } from './exact-json.ts'
 
-/** A `number` keeps all numbers of 15 digits. */
+/** The shortest literal that can lose precision. A JavaScript number represents any 15 digits exactly. */
 const MIN_LENGTH = 16
-/** Programs print a `number` with up to 17 digits. */
+/** Programs print a double with up to 17 significant digits. */
 const MAX_PRINTED_DIGITS = 17
-/** A fraction with so many digits before its point may be an amount of money. */
+/** A fraction with this many digits before its point may be an amount of money, so it is always checked exactly. */
 const MANY_WHOLE_DIGITS = 14
 
-/** A line feed after the JSON says that another program has written it. Our encoder writes none, and each reader of JSON skips it. */
+/**
+ * A trailing line feed marks JSON that another program has written. Our encoder never writes one, and every JSON parser
+ * ignores it.
+ */
 const FOREIGN_MARK = 0x0a
 const [QUOTE, POINT, ZERO, NINE] = [0x22, 0x2e, 0x30, 0x39]
 
 interface JsonChange {
-  /** The last name before the number. */
+  /** The last property name that precedes the number in the text. */
   readonly name: string | undefined
 }
 
-/** The decoded payloads that may have a changed fraction. So a worker need not search each payload a second time. */
+/**
+ * The decoded payloads in which a fraction may have been rounded. `changeIn` checks this set, so that a worker need not
+ * scan every payload a second time.
+ */
 const inexact = new WeakSet<Uint8Array>()
 
 /**
- * Decodes valid JSON again, with a string for each integer beyond 2^53 that our encoder has not written. `undefined` if there is none.
- * A space may follow the mark of a result.
+ * If the JSON has integers beyond 2^53 that another program has written, parses it again with those integers as
+ * strings. Otherwise returns `undefined`.
+ *
+ * It looks for `FOREIGN_MARK` in the last two bytes, because in a stored result a space may follow the mark.
  */
 export function withLongIntegers(stored: Uint8Array, text: string): unknown {
   const numbers = longNumbersIn(stored)
@@ -37,22 +47,33 @@ export function withLongIntegers(stored: Uint8Array, text: string): unknown {
   return numbers.some(isForeign) ? parseQuoting(text, isForeign) : undefined
 }
 
-/** Prepares JSON from outside for `withLongIntegers`. Returns the same bytes, unless a long integer looks like ours. */
+/**
+ * Appends `FOREIGN_MARK` to JSON from another program, if one of its long integers could be mistaken for a number that
+ * our encoder has written. Otherwise returns the same bytes.
+ */
 export function markForeign(bytes: Uint8Array): Uint8Array {
   return longNumbersIn(bytes).some(looksLikeOurs) ? Buffer.concat([bytes, Buffer.of(FOREIGN_MARK)]) : bytes
 }
 
-/** One id of 19 digits in 240 is also the text of a `number`, which differs from that id. */
+/**
+ * Whether a long integer is exactly how JavaScript prints some `number`, so that our encoder could have written it.
+ * About one 19-digit id in 240 looks like that by chance, although that `number` is not equal to the id.
+ */
 function looksLikeOurs(token: string): boolean {
   return isLongInteger(token) && String(Number(token)) === token
 }
 
-/** Returns the first fraction that has changed when `json()` decoded these bytes. */
+/**
+ * Finds the first fraction that was rounded when `json()` decoded these bytes. Returns `undefined` if there is none.
+ */
 export function changeIn(decoded: Uint8Array): JsonChange | undefined {
   return inexact.has(decoded) ? changedNumberIn(Buffer.from(decoded).toString()) : undefined
 }
 
-/** Does not follow the strings, so it may also find digits within one. */
+/**
+ * Returns the number literals of at least `MIN_LENGTH` characters. It does not track string boundaries, so it may also
+ * return digits from inside a string.
+ */
 function longNumbersIn(bytes: Uint8Array): string[] {
   const numbers: string[] = []
   for (let at = MIN_LENGTH - 1; at < bytes.length; at += MIN_LENGTH) {
@@ -70,7 +91,10 @@ function isInNumber(byte = 0): boolean {
   return (byte >= ZERO && byte <= NINE) || byte === POINT
 }
 
-/** A payload may have thousands of such fractions, and `isExact` costs twenty times as much as their decoding. */
+/**
+ * A cheap test for a fraction that looks like a printed double, and so needs no exact check. A payload may have
+ * thousands of them, and `isExact` costs twenty times as much as decoding them.
+ */
 function isPrintedFraction(bytes: Uint8Array, start: number, end: number): boolean {
   let point = start
   while (point < end && bytes[point] !== POINT) point += 1

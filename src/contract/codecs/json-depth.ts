@@ -1,6 +1,11 @@
+/**
+ * The nesting limit for JSON values, and its error. The encoder in `codec.ts` and the parser in `exact-json.ts` share
+ * them.
+ */
+
 import { PayloadError } from '../errors/errors.ts'
 
-// `JSON.stringify` overflows the stack at about 4,100.
+// For comparison, `JSON.stringify` overflows the stack at a depth of about 4,100.
 /** The nesting depth of objects and arrays in a JSON value. Deeper nesting causes a `PayloadError`. @limit A message */
 export const MAX_DEPTH = 5_000
 

@@ -1,8 +1,12 @@
 /**
- * Names the usual mistakes in a text that is no JSON. The HTTP server and the command share it.
+ * Recognises common mistakes in invalid JSON, such as single quotes or a trailing comma, so that an error can say how
+ * to fix them. The HTTP server and the CLI use it for their input.
  */
 
-/** The pattern runs on a text whose strings are empty. */
+/**
+ * A pattern that detects a mistake, and the advice for it. The pattern is tested on a copy of the text in which all
+ * strings are emptied.
+ */
 export type Mistake = readonly [pattern: RegExp, advice: string]
 
 export const MISTAKES: readonly Mistake[] = [
@@ -15,7 +19,10 @@ export const MISTAKES: readonly Mistake[] = [
   [/,\s*[}\]]/, 'No comma may follow the last item'],
 ]
 
-/** The advice for the first mistake that fits, as the next sentence of an error. It quotes no part of the text. */
+/**
+ * Returns the advice for the first matching mistake, to append to an error message, or `''`. The advice never quotes
+ * the text.
+ */
 export function adviceOn(text: string, mistakes: readonly Mistake[]): string {
   const outline = outlineOf(text)
   const advice = mistakes.find(([pattern]) => pattern.test(outline))?.[1]
@@ -32,7 +39,10 @@ function outlineOf(text: string): string {
   return [...parts, text.slice(from)].join('""')
 }
 
-/** A regular expression would need stack for each escape. */
+/**
+ * Returns the index after the closing quote of the string that starts at `begin`. It uses a loop, because a regular
+ * expression would use stack space for each escape.
+ */
 export function endOfString(text: string, begin: number): number {
   let at = begin + 1
   while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1

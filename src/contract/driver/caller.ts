@@ -1,11 +1,15 @@
 /**
- * Tells a driver whether the caller of a request still waits.
+ * Lets a driver find out whether the engine is still waiting for a request. The engine sets `current.caller` around
+ * each driver call, and the backends read it.
  *
- * A request may wait inside a driver: for a connection, a lock or an earlier request. If its caller gives up meanwhile,
- * the driver must not send the request.
+ * A request may be queued inside a driver, waiting for a connection, a lock or an earlier request. If its caller times
+ * out or aborts meanwhile, the driver must not send it.
  */
 
-/** An `AbortSignal` is a caller too. The engine creates no signal for each request, because signals are slow. */
+/**
+ * The part of `AbortSignal` that a driver needs. The engine avoids creating a real signal for each request, because
+ * that is slow.
+ */
 export interface Caller {
   /** Whether the caller has given up. */
   readonly aborted: boolean
@@ -13,7 +17,10 @@ export interface Caller {
   readonly reason: unknown
 }
 
-/** Holds the caller while the engine calls a verb of a driver. So a driver must read it before its first `await`. */
+/**
+ * The caller of the driver method that the engine is calling right now. It is set only during the synchronous part of
+ * the call, so a driver must read it before its first `await`.
+ */
 export const current: { caller: Caller | undefined } = { caller: undefined }
 
 interface UnsentRequest {

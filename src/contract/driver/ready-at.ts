@@ -1,16 +1,22 @@
 /**
- * When a store takes the `readyAt` of a new message, and when its `delayMs`. `Dates.plan` repeats the rule in Lua.
+ * Decides whether a store schedules a new message by its absolute `readyAt` or by its relative `delayMs`. `readyAt` is
+ * more exact, but is wrong if the producer's clock is far off. The stores share this rule, and `Dates.plan` repeats it
+ * in Lua for Redis.
  */
 import type { NewMessage } from './changes.ts'
 
 /**
- * How far the clock of a producer may be from that of the store, for the store's clock to decide about a `runAt`. Beyond that, as under
- * the fake date of a test, the message waits as long as the producer has expected.
+ * The largest difference between the producer's and the store's clock at which `runAt` is compared with the store's
+ * clock. With a larger difference, as under a test's fake date, the message waits `runAt - Date.now()` milliseconds, as
+ * measured by the producer.
  * @limit A message
  */
 export const MAX_CLOCK_GAP_MS = 300_000
 
-/** Returns `readyAt`, unless the clocks are too far apart. `sentAt` is the time of the store from which `delayMs` counts. */
+/**
+ * Returns `readyAt`, or `undefined` if the producer's and the store's clocks are too far apart. `sentAt` is the time
+ * from which `delayMs` counts, by the store's clock.
+ */
 export function agreedReadyAt(
   { delayMs, readyAt }: Pick<NewMessage, 'delayMs' | 'readyAt'>,
   sentAt: number,

@@ -1,4 +1,7 @@
-/** How near a store is to the limit at which it refuses new messages. */
+/**
+ * The result of `Backend.space()`: how close a store is to the size limit at which it refuses new messages. The
+ * diagnosis uses it to warn before the store is full.
+ */
 export interface StoreSpace {
   /** The name of the limit, for use in a sentence: `'maxmemory'`, `'its disk'`. */
   readonly limit: string
@@ -6,10 +9,15 @@ export interface StoreSpace {
   readonly remedy: string
   readonly maxBytes: number
   readonly freeBytes: number
-  /** The size of the store's own data. On a disk, other files take space too. */
+  /**
+   * The size of the store's own data. It can be less than `maxBytes - freeBytes`, because other files may share the
+   * disk.
+   */
   readonly usedBytes: number
   /** Present if a crash of the server would lose messages. Says how to prevent that: `'Set appendonly yes.'` */
   readonly howToPersist?: string
-  /** Present if a full server deletes outcomes and histories before their time. Says how to prevent that. */
+  /**
+   * Present if a full server would evict outcomes and histories early. It is a sentence that says how to prevent that.
+   */
   readonly howToStopEviction?: string
 }

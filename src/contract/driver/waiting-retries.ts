@@ -1,10 +1,14 @@
 /**
- * The messages that wait for a retry, as drivers list and change them.
+ * Defines which messages count as waiting for a retry, and the types with which drivers list, count and change them.
+ * The backends, `queue.retries` and the dashboard share this definition.
  */
 import { isCrash } from '../reserved/reasons.ts'
 import type { Page, QueueStats } from './listings.ts'
 
-/** A retry waits in one of these states. A listing has them in this order, so it misses none that becomes due meanwhile. */
+/**
+ * The states in which a message can wait for a retry. Listings read them in this order, so that they do not miss a
+ * message that becomes ready meanwhile.
+ */
 export const RETRY_STATES = ['delayed', 'ready'] as const
 export type RetryState = (typeof RETRY_STATES)[number]
 
@@ -12,13 +16,14 @@ interface Tried {
   readonly state: string
   readonly attempt: number
   readonly lastError?: string | undefined
-  /** The attempt for which an operator has made the message ready. */
+  /** The attempt whose backoff a person has skipped by making the message ready. */
   readonly promotedAttempt?: number | undefined
 }
 
 /**
- * A retry is a message that has failed and waits, until it runs again or an operator steps in. So it stays one when its delay is over.
- * The victim of a crash is ready at once, and has not failed by itself.
+ * Whether a message has failed, and waits for its next attempt. That still holds after its backoff is over, until it
+ * runs again or a person makes it ready. A ready message whose worker has crashed does not count, because it did not
+ * fail by itself.
  */
 export function waitsForRetry({ state, attempt, lastError, promotedAttempt }: Tried): boolean {
   if (attempt === 1) return false
@@ -26,41 +31,57 @@ export function waitsForRetry({ state, attempt, lastError, promotedAttempt }: Tr
   return promotedAttempt !== attempt && !isCrash(lastError)
 }
 
-/** Whether the counts of a queue allow a retry. If not, a poll need not ask the store. */
+/**
+ * Whether a queue with these stats can have any message that waits for a retry. If not, a poll need not query the
+ * store.
+ */
 export function mayHaveRetries({ delayed, ready, failedTotal = 0 }: QueueStats): boolean {
   return delayed > 0 || (ready > 0 && failedTotal > 0)
 }
 
 export interface RetryPage extends Pick<Page, 'after' | 'limit' | 'withoutPayloads'> {
   readonly state: RetryState
-  /** The caller reads only a few pages. So the driver may leave out the retries that only a long search would find. */
+  /** The caller will read only a few pages, so the driver may omit retries that only a long scan would find. */
   readonly isSample?: boolean
 }
 
-/** A retry as a listing has shown it. If the message fails again, it gets another `dueAt` and another `attempt`. */
+/**
+ * Identifies one particular retry of a message, as a listing returned it. If the message fails again, its `dueAt` and
+ * `attempt` change, so it no longer matches.
+ */
 export interface SeenRetry {
   readonly id: string
   readonly dueAt: number
-  /** Without it, this names the message only while it is delayed. */
+  /** Lets the retry match after it has become ready. Without it, the retry matches only while it is delayed. */
   readonly attempt?: number
 }
 
-/** The state in which the wait for a retry ends. */
+/** What `QueueDriver.endRetries` does with a waiting retry: make it ready now, or turn it into a dead letter. */
 export type RetryEnd = 'ready' | 'dead'
 
 /** How many messages wait for a retry. */
 export interface RetryCount {
   readonly count: number
-  /** The store has stopped counting at its bound, so there may be more. */
+  /** Whether the store stopped counting at its limit, so that the real number may be higher. */
   readonly isPartial: boolean
 }
 
-/** SQLite and PostgreSQL count this many retries at most, and Redis this many that are due. @limit A queue */
+/**
+ * SQLite and PostgreSQL count at most this many waiting retries. Redis counts at most this many due retries.
+ * @limit A queue
+ */
 export const MAX_COUNTED_RETRIES = 10_000
-/** How many delayed or ready messages one request searches for retries in a store without their index, such as etcd. @limit A queue */
+/**
+ * How many delayed or ready messages one request scans for retries, in a store that has no index of retries, such as
+ * etcd.
+ * @limit A queue
+ */
 export const MAX_SEARCHED_FOR_RETRIES = 500
 
-/** The count of an index that was read up to one entry past `MAX_COUNTED_RETRIES`. */
+/**
+ * Builds a `RetryCount` from a count that stopped at `MAX_COUNTED_RETRIES + 1`. Reaching that extra entry shows that
+ * the count is partial.
+ */
 export function boundedCount(found: number): RetryCount {
   return { count: Math.min(found, MAX_COUNTED_RETRIES), isPartial: found > MAX_COUNTED_RETRIES }
 }

@@ -1,6 +1,7 @@
 /**
- * Opens a driver, and fills each optional verb that it lacks with a fallback or a refusal. So the code above a driver calls each verb in
- * one way.
+ * Wraps a backend's driver so that it has every optional method (here called a verb). A missing method is replaced by a
+ * fallback, or by a stub that rejects with `UnsupportedError`. The engine and the tools open drivers through
+ * `openDriver`, so they need no check for a missing method before each call.
  */
 
 import { UnsupportedError } from '../errors/errors.ts'
@@ -17,7 +18,7 @@ export type WholeDriver = QueueDriver &
   OptionalVerbs & { readonly [ORIGIN]: { readonly backend: string; readonly own: QueueDriver } }
 
 export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
-  // The answers of a store that keeps none of these things.
+  // These fallbacks return the empty result of a store that lacks the feature.
   inspect: async () => undefined,
   read: async (ids) => ids.map(() => undefined),
   listOfKey: async () => 'unindexed',
@@ -39,7 +40,7 @@ export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
   othersKeepTime: () => false,
   foreseeRetry: (_token, delayMs) => ({ next: 'retry', delayMs }),
 
-  // Other verbs can do this work, at a higher cost or with fewer checks.
+  // These fallbacks use other driver methods, at a higher cost or with fewer checks.
   async retries(page) {
     const all = await this.list(page.state, page)
     return { ...all, items: all.items.filter(waitsForRetry).map((retry) => ({ dueAt: retry.enqueuedAt, ...retry })) }
@@ -63,7 +64,7 @@ export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
     return true
   },
 
-  // No answer would be true.
+  // These methods have no correct fallback, so they reject with `UnsupportedError`.
   retry: refusal('retry'),
   cancelIfUnchanged: refusal('cancelIfUnchanged'),
   endRetries: refusal('endRetries'),
@@ -76,7 +77,8 @@ export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
   exportQueue: refusal('copy'),
   exportMessages: refusal('copy'),
   importMessages: refusal('copy'),
-  // A wrapper may pass on all features of its backend, but only the verbs that it knows.
+  // This can be missing despite `features.keyLimits`: a wrapper around a backend may copy all feature flags, but
+  // forward only the methods that it knows.
   setKeyLimits: refusal('keyLimits', 'setKeyLimits: its driver, or a wrapper, lacks that method'),
 }
 
@@ -111,7 +113,10 @@ export const VERBS: Readonly<Record<Verb, unknown>> = {
   close: true,
 }
 
-/** The prototype of each whole driver. It looks a verb up at each call, so a spy may come later. */
+/**
+ * The prototype of every `WholeDriver`. Each method looks up the backend's implementation at call time, so a test can
+ * install a spy after the driver was opened.
+ */
 const FORWARDS: object = Object.fromEntries((Object.keys(VERBS) as Verb[]).map((verb) => [verb, forward(verb)]))
 
 function forward(verb: Verb): (this: WholeDriver, ...request: unknown[]) => unknown {
@@ -122,7 +127,10 @@ function forward(verb: Verb): (this: WholeDriver, ...request: unknown[]) => unkn
   }
 }
 
-/** Never changes the backend's own driver, which may be frozen. */
+/**
+ * Opens a queue's driver, and wraps it as a `WholeDriver`. The backend's own driver object is never modified, because
+ * it may be frozen.
+ */
 export function openDriver(backend: Backend, queue: string, owner?: BackendOwner): WholeDriver {
   const own: QueueDriver = backend.open(queue, owner ?? { close: () => own.close() })
   const { ownTransaction, asyncTransactions } = own
@@ -130,17 +138,23 @@ export function openDriver(backend: Backend, queue: string, owner?: BackendOwner
   return Object.assign(Object.create(FORWARDS), { [ORIGIN]: origin, ownTransaction, asyncTransactions })
 }
 
-/** Whether a fallback or a refusal answers this verb. Only for a caller whose other work depends on that. */
+/**
+ * Whether the backend's own driver lacks this optional method. Use it only if you must behave differently then.
+ * Otherwise just call the method.
+ */
 export function lacksVerb(driver: WholeDriver, verb: OptionalVerb): boolean {
   return !driver[ORIGIN].own[verb]
 }
 
-/** Refuses a feature before its first step, which might change something. `feature` is what the user has written. */
+/**
+ * Throws `UnsupportedError` if the driver lacks this method. Call it before an operation with several steps, so that
+ * the operation fails before it changes anything. `feature` is the name that the user knows.
+ */
 export function requireVerb(driver: WholeDriver, verb: OptionalVerb, feature: string = verb, message?: string): void {
   if (lacksVerb(driver, verb)) throw new UnsupportedError(driver[ORIGIN].backend, feature, message)
 }
 
-/** A driver may ignore the range of a page. */
+/** Calls `driver.list`, and filters the result by `dueFrom` and `dueBefore`, which a driver is allowed to ignore. */
 export async function listInRange(
   driver: WholeDriver,
   state: StoredMessage['state'],
@@ -152,14 +166,17 @@ export async function listInRange(
   return listed.items.some(({ dueAt = 0 }) => dueAt >= dueBefore) ? { items } : { ...listed, items }
 }
 
-/** The newest dead letters, or the oldest if the driver cannot list those. The newest of the sample comes first. */
+/**
+ * Returns up to `limit` of the newest dead letters, or of the oldest if the driver has no `lastDeadLetters`. Either
+ * way, they are sorted newest first.
+ */
 export async function sampleDeadLetters(driver: WholeDriver, limit: number): Promise<readonly StoredDeadLetter[]> {
   return lacksVerb(driver, 'lastDeadLetters')
     ? (await driver.deadLetters({ limit })).items.toReversed()
     : driver.lastDeadLetters(limit)
 }
 
-/** Begins the cursor of a listing that has passed the delayed retries. */
+/** The prefix of a `readRetries` cursor that is past the delayed retries, and points into the ready ones. */
 const AMONG_READY = 'ready/'
 
 /** Reads a page of retries: first the delayed ones, and then those that are due. */
@@ -184,7 +201,10 @@ export async function readRetries(
   return { items: [...delayed.items, ...items], ...(next !== undefined && { next: AMONG_READY + next }) }
 }
 
-/** Resolves to whether it has resumed. Without `pausesTotal`, it ends any pause. */
+/**
+ * Resumes the queue or the key, unless it was paused again since the caller read `pausesTotal`. Without `pausesTotal`,
+ * it always resumes. Resolves to whether it has resumed.
+ */
 export async function endSeenPause(
   driver: WholeDriver,
   key: string | undefined,

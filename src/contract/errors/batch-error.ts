@@ -6,11 +6,13 @@ const MISPLACED =
   'the list of failed deliveries is in the wrong position. The call is new BatchError(error, { failed })'
 
 /**
- * Throw this in the handler of a batch to say which messages have failed. After any other error, Millrace calls the handler again
- * with smaller batches to find the failed messages.
+ * Throw this in a batch handler to say which messages of the batch have failed. After any other error, Millrace has to
+ * find the failed messages by calling the handler again with smaller batches.
  *
- * Each message of `failed` counts an attempt. The failure policies and `onFailure` get `cause` as its error, and a circuit breaker counts
- * the whole batch as one failure. The handler then runs again with the other messages. If their work is done already, do not throw: call
+ * Each message in `failed` uses an attempt, with `cause` as its error for `onFailure` and for operators such as
+ * `deadLetter`. A circuit breaker counts the whole batch as one failure.
+ *
+ * The handler then runs again with the remaining messages. If their work is already done, do not throw: call
  * `delivery.fail(error)` for each failed message, and return.
  *
  * @example
@@ -34,7 +36,7 @@ export class BatchError extends MillraceError {
     this.#failed = failed
   }
 
-  /** The deliveries that have failed. `undefined`: all of the batch. */
+  /** The deliveries that have failed, or `undefined` if the whole batch has failed. */
   get failed(): readonly Delivery<unknown>[] | undefined {
     return this.#failed
   }
@@ -47,7 +49,7 @@ export function isBatchError(error: unknown): error is BatchError {
   try {
     return error instanceof BatchError
   } catch {
-    // A handler can throw a proxy that refuses `instanceof`.
+    // A handler may throw anything, including a proxy for which `instanceof` throws.
     return false
   }
 }
@@ -56,7 +58,10 @@ export function areDeliveries(list: unknown): list is readonly Delivery<unknown>
   return Array.isArray(list) && list.every((each) => typeof each?.fail === 'function')
 }
 
-/** A list that stands in the wrong place would count as "all have failed", and good messages would become dead letters. */
+/**
+ * Detects a list of deliveries that was passed anywhere but in `options.failed`. Ignoring it would mean "all have
+ * failed", and good messages would become dead letters.
+ */
 function hasMisplacedList(cause: unknown, options: object): boolean {
   const isList = (value: unknown): boolean => areDeliveries(value) && value.length > 0
   if (Array.isArray(options) || options instanceof Set || isList([options])) return true

@@ -1,12 +1,15 @@
 import { codecOutageMsOf } from '../codecs/codec-calls.ts'
 import { RetryAfter } from './errors.ts'
 
-/** The length of the cooldown, if the error is a `RetryAfter`, or the outage of a codec. */
+/**
+ * Returns how many milliseconds an error asks the worker to wait, if it is a `RetryAfter` or reports the outage of a
+ * codec. Returns `undefined` for any other error.
+ */
 export function cooldownMsOf(error: unknown): number | undefined {
   try {
     return error instanceof RetryAfter && error.ms >= 0 ? error.ms : codecOutageMsOf(error)
   } catch {
-    // A handler can throw a proxy that refuses `instanceof`.
+    // A handler may throw anything, including a proxy for which `instanceof` throws.
     return undefined
   }
 }

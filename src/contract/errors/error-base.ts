@@ -1,5 +1,7 @@
 /**
- * What all errors of Millrace share: a base class, a name that outlasts a minifier, a form for JSON, and an `instanceof` across copies.
+ * `MillraceError`, the base class of all of Millrace's errors, and helpers for error messages. The class gives each
+ * error a `name` that survives minification, a `toJSON` method, and an `instanceof` that works across several installed
+ * copies of Millrace.
  */
 import { escaped, printable, withoutSecrets } from '../text/safe-text.ts'
 
@@ -25,7 +27,10 @@ export abstract class MillraceError extends Error {
 keepNames({ MillraceError })
 Object.defineProperty(MillraceError, Symbol.hasInstance, { value: hasInstance })
 
-/** The text and the fields of an error. A field may be the very value that JSON has refused, such as a `bigint`. */
+/**
+ * Converts an error to a JSON-safe object with its name, message and fields. A field that JSON cannot represent, such
+ * as the `bigint` that caused a `PayloadError`, is replaced by a description.
+ */
 export function errorAsJson(error: Error): object {
   const fields = Object.entries(error).map(([name, value]) => [name, asJson(value)])
   const shown = { name: error.name, message: printable(String(error.message)), ...Object.fromEntries(fields) }
@@ -33,11 +38,14 @@ export function errorAsJson(error: Error): object {
 }
 
 /**
- * A logger's replacer asks `value instanceof Error`, and then reads the stack. But `JSON.stringify` gives it only the result of `toJSON`.
- * So that result gets the class of the error, and all its other members, which are not enumerable.
+ * Makes `shown`, the result of `toJSON`, look like the error itself: it gets the error's prototype, and non-enumerable
+ * accessors for the error's other members.
+ *
+ * A logger's replacer function typically tests `value instanceof Error`, and then reads the stack. But `JSON.stringify`
+ * passes it only the result of `toJSON`.
  */
 function standingInFor(error: Error, shown: object): object {
-  // Some serialisers call `toJSON` again on its result.
+  // Hide the inherited `toJSON`, because some serialisers would call it again on this result.
   Object.defineProperty(shown, 'toJSON', { value: undefined })
   for (let owner = error; owner && Object.getPrototypeOf(owner); owner = Object.getPrototypeOf(owner))
     for (const name of Object.getOwnPropertyNames(owner).filter((each) => !Object.hasOwn(shown, each)))
@@ -49,7 +57,7 @@ function standingInFor(error: Error, shown: object): object {
   return Object.setPrototypeOf(shown, Object.getPrototypeOf(error))
 }
 
-/** The values that `asJson` is copying now. A field may refer back to its error, whose `toJSON` then comes here again. */
+/** The values that `asJson` is currently copying. This detects a cycle, in which a field refers back to its error. */
 const copying = new Set<unknown>()
 
 function asJson(value: unknown): unknown {
@@ -75,12 +83,18 @@ function hasInstance(this: object, value: unknown): boolean {
   )
 }
 
-/** An error takes its name from its class. A minifier, such as that of Next.js, renames classes, but not the keys of an object. */
+/**
+ * Sets the `name` of each class to its key in `classes`. An error takes its name from its class, and a minifier, such
+ * as the one in Next.js, renames classes but not object keys.
+ */
 export function keepNames(classes: ClassesByName): void {
   for (const [name, each] of Object.entries(classes)) Object.defineProperty(each, 'name', { value: name })
 }
 
-/** Makes `instanceof` hold for each error with the code of the class. The code of `QueueFullError` ends in `QUEUE_FULL`. */
+/**
+ * Makes `instanceof` true for any error that has the class's `code`, even if another copy of Millrace created it. The
+ * code is derived from the class name: `QueueFullError` has `ERR_MILLRACE_QUEUE_FULL`.
+ */
 export function matchByCode(classes: ClassesByName): void {
   for (const [name, each] of Object.entries(classes)) {
     const words = name.replace(/Error$/, '').split(/(?=[A-Z])/)
@@ -88,10 +102,13 @@ export function matchByCode(classes: ClassesByName): void {
   }
 }
 
-/** A value as error messages show it: short, on one line, without a password, and with quotes around a string. */
+/**
+ * Describes a value for an error message. The result is short, on one line, and has passwords masked. Strings are
+ * quoted.
+ */
 export function describeValue(value: unknown): string {
   if (typeof value === 'string') {
-    // Mask before the cut, which could remove the `@` that marks a password.
+    // Mask passwords before truncating, because truncation could remove the `@` by which a password is recognised.
     const text = withoutSecrets(value)
     return escaped(JSON.stringify(text.length > 60 ? `${text.slice(0, 57)}...` : text))
   }
@@ -102,7 +119,10 @@ export function describeValue(value: unknown): string {
   return `an instance of ${kind}`
 }
 
-/** The sentence for an object that works only with the copy of Millrace that made it. */
+/**
+ * Builds the error message for an object that was created by another installed copy of Millrace, and cannot be used
+ * with this one.
+ */
 export function fromOtherCopy(what: string): string {
   return `${what} comes from another copy of Millrace: objects that work together must be imported from the same copy. \`npm ls millrace\` lists the installed copies`
 }

@@ -1,10 +1,9 @@
 /**
- * Every error that Millrace raises, one class for each condition.
+ * The error classes that Millrace throws, one for each condition.
  *
- * Compare the `code`, which is stable across versions. Messages are for people and may change. `cause` is the error that led
- * to this one, if there is one. The error of a stop or an abort has the platform's own name: `name === 'AbortError'`.
- *
- * `instanceof` also holds for the errors of another copy of Millrace, such as a library's own.
+ * To identify an error, use `instanceof` or compare its `code`, which is stable across versions. `instanceof` also
+ * works for errors from another installed copy of Millrace. Messages are for people, and may change. `cause` is the
+ * underlying error, if there is one. After a shutdown or an abort, the error has the standard name `'AbortError'`.
  */
 
 import { WORKFLOW } from '../reserved/names.ts'
@@ -28,7 +27,7 @@ export class InvalidOptionError extends MillraceError {
   readonly expected: string
   readonly code = 'ERR_MILLRACE_INVALID_OPTION'
 
-  /** The wrong value, or a stand-in if it holds a password. */
+  /** The invalid value. If it contains a password, that is masked, or the whole value is replaced by a placeholder. */
   readonly value: unknown
 
   constructor(field: string, value: unknown, expected: string, message?: string) {
@@ -48,10 +47,13 @@ export class PayloadError extends MillraceError {
   readonly code = 'ERR_MILLRACE_PAYLOAD'
   readonly field: string
   readonly value: unknown
-  /** The words that follow `field` in the message. Absent if the message is your own. */
+  /** The message without its leading `field`. `undefined` if the error was constructed with a custom message. */
   readonly problem: string | undefined
 
-  /** Refuses a payload with your own error message, as a middleware may. `field` is then `'payload'`. */
+  /**
+   * Creates the error with your own message, for example to reject a payload in middleware. `field` is then
+   * `'payload'`.
+   */
   constructor(message: string, options?: ErrorOptions)
   constructor(field: string, value: unknown, problem: string, options?: ErrorOptions)
   constructor(first: string, second?: unknown, problem?: string, options?: ErrorOptions) {
@@ -76,12 +78,15 @@ export class SchemaError extends MillraceError {
     this.field = field
     this.value = value
     this.issues = issues
-    // The issues of some libraries hold the input.
+    // Hide `issues` too, because some schema libraries include the input in them.
     keepFromLogs(this, 'value', 'issues')
   }
 }
 
-/** `console.log` and `JSON.stringify` then skip these fields, which may hold a whole payload. */
+/**
+ * Makes these fields non-enumerable, so that `console.log` and `JSON.stringify` skip them. They may contain a whole
+ * payload.
+ */
 function keepFromLogs<E extends Error>(error: E, ...fields: (keyof E)[]): void {
   for (const field of fields) Object.defineProperty(error, field, { enumerable: false })
 }
@@ -134,12 +139,12 @@ const LIMIT_ADVICE: Readonly<Record<string, string>> = {
   maxStreamBytes: 'emit less data, or start afresh with `return run.restart(input)`',
 }
 
-/** The queue has no room for the message. Nothing was stored. */
+/** The queue, or the message's key, has reached its `maxLength` or `maxBytes`. Nothing was stored. */
 export class QueueFullError extends MillraceError {
   readonly queue: string
   readonly limit: 'maxLength' | 'maxBytes'
   readonly maximum: number
-  /** The key that has reached `perKey.maxLength`. `undefined` if the limit is one of the whole queue. */
+  /** The key that has reached `perKey.maxLength`. `undefined` if the whole queue is full. */
   readonly key?: string | undefined
   readonly code = 'ERR_MILLRACE_QUEUE_FULL'
 
@@ -160,10 +165,12 @@ export function describeFullQueue(
   return `queue ${describeName(queue)} ${cause} is ${maximum}. ${advice}, or raise the limit with queue.configure()`
 }
 
-/** `remove()` has found messages in a queue, or runs in a workflow. */
+/** `remove()` did not delete a queue that still has messages, or a workflow that still has runs. */
 export class NotEmptyError extends MillraceError {
   readonly queue: string
-  /** They came during the removal, so `force` does not help. */
+  /**
+   * Whether the messages or runs arrived during the removal. If so, `force` does not help: stop the producers first.
+   */
   readonly isInUse: boolean
   readonly code = 'ERR_MILLRACE_NOT_EMPTY'
 
@@ -182,7 +189,10 @@ export class NotEmptyError extends MillraceError {
   }
 }
 
-/** This process has opened a queue with another `codec` or another `ephemeral` than the stored one. */
+/**
+ * This process has opened a queue with a `codec` or `ephemeral` option that differs from the stored setting. Those two
+ * settings cannot be changed this way.
+ */
 export class SettingsConflictError extends MillraceError {
   readonly queue: string
   readonly field: string
@@ -204,12 +214,18 @@ export class SettingsConflictError extends MillraceError {
   }
 }
 
-/** The operators of a pipeline are in an order that cannot work. Thrown when the pipeline is built. */
+/**
+ * A pipeline is invalid, for example because its operators are in an order that cannot work. Usually thrown when the
+ * pipeline is built.
+ */
 export class PipelineError extends MillraceError {
   readonly code = 'ERR_MILLRACE_PIPELINE'
 }
 
-/** A middleware has misused `next`. The message names its index in the list, and the mistake. */
+/**
+ * A middleware has misused `next`, for example by calling it twice. The message names the mistake, and the middleware's
+ * index in the list.
+ */
 export class MiddlewareError extends MillraceError {
   readonly code = 'ERR_MILLRACE_MIDDLEWARE'
 }
@@ -239,14 +255,14 @@ export class UnsupportedError extends MillraceError {
 }
 
 /**
- * The backend could not be reached, or did not respond in time. Millrace has retried the request until then. The backend may or may not
- * have executed it.
+ * The backend could not be reached, or did not respond in time, although Millrace retried the request. The backend may
+ * or may not have executed it.
  */
 export class BackendUnavailableError extends MillraceError {
   readonly code = 'ERR_MILLRACE_BACKEND_UNAVAILABLE'
 }
 
-/** The backend refused a request: its disk is full or read-only, say. A retry will not help. */
+/** The backend has rejected a request, for example because its disk is full or read-only. Retrying will not help. */
 export class BackendError extends MillraceError {
   readonly code = 'ERR_MILLRACE_BACKEND'
 }
@@ -255,9 +271,9 @@ export class BackendError extends MillraceError {
 export class StoreVersionError extends MillraceError {
   /** The path or address of the store. */
   readonly store: string
-  /** The version of its format. */
+  /** The version of the store's data format. */
   readonly version: number
-  /** The version that this library reads. */
+  /** The format version that this release of Millrace can read. */
   readonly supported: number
   readonly code = 'ERR_MILLRACE_STORE_VERSION'
 
@@ -270,22 +286,36 @@ export class StoreVersionError extends MillraceError {
   }
 }
 
-/** The backend has discarded the response to a retried request, and has not executed the request again. */
+/**
+ * Millrace retried a request, but the backend had already discarded its response to the first try. The backend did not
+ * execute the request again.
+ */
 export class TokenExpiredError extends MillraceError {
   readonly code = 'ERR_MILLRACE_TOKEN_EXPIRED'
 }
 
-/** The backend did not confirm a settlement in time. The settlement may or may not have taken effect. */
+/**
+ * The backend did not confirm an ack, or another call that settles a message, in time. The call may or may not have
+ * taken effect.
+ */
 export class SettlementUnknownError extends MillraceError {
   readonly code = 'ERR_MILLRACE_SETTLEMENT_UNKNOWN'
 }
 
-/** What a consumer was doing when it was stopped. `'unfinished'`: a sink rejects, because a signal has come before the `until` of a source. */
+/**
+ * What a consumer was doing when it was shut down.
+ *
+ * `'unfinished'` means that a consumer which was meant to run to completion, for example with `until: 'idle'`, was shut
+ * down early. Messages may remain in the queue.
+ */
 export type CancelPhase = 'idle' | 'claiming' | 'handling' | 'unfinished'
 
 const UNFINISHED = 'the consumer was shut down early, so messages may remain in the queue. Run it again to continue'
 
-/** A consumer was stopped, or a call was aborted. `name` is `'AbortError'`, and `cause` is the reason of the signal that aborted. */
+/**
+ * A consumer was shut down, or a call was aborted. `name` is `'AbortError'`, and `cause` is the `reason` of the signal
+ * that aborted.
+ */
 export class CancelledError extends MillraceError {
   readonly phase: CancelPhase
   readonly code = 'ERR_MILLRACE_CANCELLED'
@@ -303,7 +333,10 @@ const LEASE_LOST = {
   capped: 'its handler ran for maxLeaseMs without calling delivery.progress()',
 }
 
-/** The consumer has lost its claim on a message. The settlements of that delivery resolve to `'stale'`. */
+/**
+ * The consumer no longer holds a message, for example because its lease expired. Calls such as `ack()` on that delivery
+ * resolve to `'stale'`.
+ */
 export class LeaseLostError extends MillraceError {
   readonly id: string
   readonly why: 'expired' | 'taken' | 'capped'
@@ -328,19 +361,23 @@ export class HandlerTimeoutError extends MillraceError {
 }
 
 /**
- * Throw this in a handler when a service rate-limits you, as with HTTP 429. No attempt is counted, and no failure policy applies. The
- * message goes back to its position, and a cooldown begins: for `ms` milliseconds no process claims from the queue. With `perKey`, only the
- * messages of the same key wait.
+ * Throw this in a handler when a service rate-limits you, as with HTTP 429. The message returns to its position in the
+ * queue, and a cooldown starts: no process claims from the queue until the wait is over. With `perKey`, only the
+ * messages of the same key wait. No attempt is counted, and operators such as `retryLater` do not apply.
  *
- * `wait` is milliseconds, a `Date`, a duration or an instant of `Temporal`, or a header such as `Retry-After` with its raw value: seconds, a date, an epoch time, or a duration
- * such as `1m30s`. If a header repeats, the longest wait counts. Without a readable header the wait is a second, and grows while every call
- * of the step is rate-limited.
+ * The `wait` argument can be:
  *
- * On a broker without `key`, only this message waits.
- * A part waits in its lane instead if releasing its message would discard finished work. The other lanes of its step then wait too. Without
- * keys, an async split or a stage upstream of the split counts as finished work.
+ * - a number of milliseconds, a `Date`, or a `Temporal` duration or instant;
+ * - the raw value of a header such as `Retry-After`: seconds, a date, an epoch time, or a duration such as `1m30s`. If
+ *   the header is repeated, the longest wait applies. If it is missing or unreadable, the wait is a second, and grows
+ *   while every call of the step is rate-limited.
  *
- * A refused batch pauses the keys of all its members, so give `batch` the option `by: (d) => d.key`.
+ * Special cases:
+ *
+ * - On a broker source without `key`, only this message waits.
+ * - A part of a split message waits inside the worker if releasing the message would discard finished work. The step's
+ *   other calls then wait too. Without keys, an async split or a stage upstream of the split counts as finished work.
+ * - Thrown for a batch, it pauses the keys of all messages in the batch. So give `batch` the option `by: (d) => d.key`.
  *
  * @example
  * ```ts
@@ -352,12 +389,15 @@ export class RetryAfter extends MillraceError {
   readonly code = 'ERR_MILLRACE_RETRY_AFTER'
   readonly ms: number
   /**
-   * `true`: the message waits in its lane, and then only this call runs again. The queue does not cool down, so each other process hits the
-   * rate limit separately. After `maxLeaseMs` of waiting, the message goes back to the queue. `false`: it goes back at once, and repeats
-   * its finished parts.
+   * Whether the message waits inside the worker, instead of returning to the queue.
    *
-   * Default: a part waits, unless its split is resumable and the wait exceeds 5 s. A message that keeps being redelivered without success
-   * waits too.
+   * - `true`: the message keeps its concurrency slot, and after the wait only this call runs again. The queue gets no
+   *   cooldown, so each other process hits the rate limit separately. After `maxLeaseMs` of waiting, the message
+   *   returns to the queue.
+   * - `false`: the message returns to the queue immediately. If it was split, its finished parts run again.
+   *
+   * By default, a part of a split message waits inside the worker, unless the split is resumable and the wait exceeds 5
+   * s. So does a message that keeps being redelivered without success.
    */
   declare readonly inPlace?: boolean
 
@@ -377,8 +417,9 @@ export class RetryAfter extends MillraceError {
 }
 
 /**
- * A loop was left, or an `await using` scope ended, before its delivery was settled. Or the transaction of an `ackWithin` was rolled
- * back, and no other settlement followed. The attempt has failed.
+ * An attempt has failed because its delivery was never settled. Either a loop or an `await using` scope was left before
+ * the delivery was settled, or the transaction of an `ackWithin` was rolled back, and the delivery was not settled
+ * afterwards.
  */
 export class UnsettledError extends MillraceError {
   readonly id: string
@@ -390,7 +431,10 @@ export class UnsettledError extends MillraceError {
   }
 }
 
-/** Somebody called `queue.cancel(id)` while a consumer held the message, or its requester has stopped waiting. */
+/**
+ * The message was cancelled while a consumer held it: somebody called `queue.cancel(id)`, or the caller of
+ * `queue.request()` stopped waiting for the reply.
+ */
 export class MessageCancelledError extends MillraceError {
   readonly id: string
   readonly code = 'ERR_MILLRACE_MESSAGE_CANCELLED'
@@ -418,8 +462,8 @@ export class RequestTimeoutError extends MillraceError {
 }
 
 /**
- * A request has ended without a result. If its handler threw, `message` is the message of that error, and `reason` also includes the
- * error's name.
+ * `queue.request()` has failed without a result. If the handler threw, `message` is the message of that error, and
+ * `reason` also includes the error's name.
  */
 export class RequestFailedError extends MillraceError {
   readonly reason: string

@@ -1,17 +1,28 @@
 /**
- * Reads the arguments of a `RetryAfter`. Nothing here throws: a header comes from outside, and an error would count as a failed attempt.
+ * Parses the arguments of the `RetryAfter` constructor, such as the value of a `Retry-After` header, into milliseconds.
+ * Nothing here throws, because the header comes from another system, and an exception in the handler would count as a
+ * failed attempt.
  */
 export const DEFAULT_WAIT_MS = 1_000
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const YEAR_MS = 365 * UNIT_MS.d
-/** As a wait, this number means 31 years. As an epoch time, it means a day in 2001. */
+/**
+ * A header value from this number up is an epoch time rather than a duration. As a duration in seconds it would be 31
+ * years, and as an epoch time it is in 2001.
+ */
 const FIRST_EPOCH_SECONDS = 1e9
 /** One part of a duration such as `1m30s` or `2 minutes`. */
 const DURATION_PART = /(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:(?:econd|ec|inute|in|our|ay)s?)? ?/gy
-/** `Headers.get` joins repeated headers with commas, but a date has commas too. So a value must end in a zone, or be one word with a digit first. */
+/**
+ * Matches the commas with which `Headers.get` joins repeated headers, but not the comma inside an HTTP date. The text
+ * before the comma must end in a time zone, or be a single word that starts with a digit.
+ */
 const BETWEEN_VALUES = /,(?<=(?:GMT|\dZ|(?:^|, ?)\d[\w.]*),)(?! \d+:)/
 
-/** A `Temporal.Duration`. A program's compiler need not know that type. */
+/**
+ * The part of `Temporal.Duration` that we use. It is declared here, because a user's TypeScript version may not have
+ * the `Temporal` types.
+ */
 export interface TemporalDuration {
   total(options: { unit: 'milliseconds'; relativeTo: string }): number
 }
@@ -21,12 +32,16 @@ export interface TemporalInstant {
   readonly epochMilliseconds: number
 }
 
-/** The errors without a readable wait. */
+/** The `RetryAfter` errors whose `wait` argument was missing or unreadable, so that their `ms` is only the default. */
 export const withGuessedWait = new WeakSet<object>()
 
-/** Returns the longest wait if there are several, and `undefined` if none is readable. Returns an invalid number unchanged. */
+/**
+ * Converts the `wait` argument of `RetryAfter` to milliseconds. For several header values, it returns the longest wait,
+ * and `undefined` if none is readable. An invalid number is returned unchanged, for the constructor to reject.
+ */
 export function waitMsOf(wait: unknown): number | undefined {
-  // Any other large number may mean "until an operator resumes the queue".
+  // A number within a year of now is an epoch time. Any other large number stays a duration, because it may mean "until
+  // somebody resumes the queue".
   if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait
   const isHeader = typeof wait === 'string' || Array.isArray(wait)
   const waits = isHeader ? String(wait).split(BETWEEN_VALUES).map(headerMsOf) : [objectMsOf(Object(wait))]
@@ -34,7 +49,10 @@ export function waitMsOf(wait: unknown): number | undefined {
   return readable.length > 0 ? readable.reduce((longest, ms) => Math.max(longest, ms), 0) : undefined
 }
 
-/** Also reads `inplace` and `in_place`. Ignoring them would repeat the work that the caller wants to keep. */
+/**
+ * Reads the `inPlace` option, and also accepts the misspellings `inplace` and `in_place`. Ignoring those would repeat
+ * work that the caller wants to keep.
+ */
 export function inPlaceOf(options: { readonly inPlace?: boolean } | undefined): { readonly inPlace?: boolean } {
   const [, misspelt] = Object.entries(options ?? {}).find(([name]) => /^in[_-]?place$/i.test(name)) ?? []
   const given = options?.inPlace ?? misspelt
@@ -43,11 +61,11 @@ export function inPlaceOf(options: { readonly inPlace?: boolean } | undefined): 
 
 function objectMsOf(wait: Partial<TemporalDuration & TemporalInstant>): number {
   try {
-    // Weeks and months have a length only from a given day on.
+    // `relativeTo` is required for durations with weeks or months, whose length depends on the start date.
     if (wait.total) return wait.total({ unit: 'milliseconds', relativeTo: new Date().toISOString().slice(0, 10) })
     return (wait.epochMilliseconds ?? Number(wait)) - Date.now()
   } catch {
-    // A date of Temporal without a time zone names no instant.
+    // Converting a `Temporal` date without a time zone throws, because it is not a point in time.
     return Number.NaN
   }
 }
@@ -59,12 +77,16 @@ function isEpochMs(ms: number): boolean {
 function headerMsOf(value: string): number {
   const header = value.trim()
   if (/^\d+(\.\d+)?$/.test(header)) return numberMsOf(Number(header))
-  // `Date.parse` finds a date in nearly any text. The oldest form of an HTTP date names no zone, and means GMT.
+  // Call `Date.parse` only if the text has a time of day, because it finds a date in nearly any text. The oldest HTTP
+  // date format has no time zone, and means GMT.
   if (!/\d:\d\d/.test(header)) return durationMsOf(header.toLowerCase())
   return Date.parse(/:\d\d \d{4}$/.test(header) ? `${header} GMT` : header) - Date.now()
 }
 
-/** Seconds, or an epoch time in seconds or milliseconds. */
+/**
+ * Converts a numeric header value to a wait in milliseconds. The value is a duration in seconds, or an epoch time in
+ * seconds or milliseconds.
+ */
 function numberMsOf(value: number): number {
   if (value < FIRST_EPOCH_SECONDS) return value * 1_000
   return (value < FIRST_EPOCH_SECONDS * 1_000 ? value * 1_000 : value) - Date.now()

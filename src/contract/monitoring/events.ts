@@ -1,55 +1,67 @@
 /**
- * The events of a source, for logs and metrics, and the counts that a stop and a run resolve to.
+ * The public types with which the engine tells user code what has happened: the events of `source.events`, the argument
+ * of `onFailure`, warnings, and the summaries that a sink or `source.stop()` resolves to.
  */
 import type { WarningCode } from './warning-codes.ts'
 
-/** Counts the messages that a consumer held at its stop, by how they ended. */
+/** What happened to the messages that a consumer held when it was shut down. */
 export interface Released {
   /** How many messages went back to the queue. */
   readonly released: number
-  /** How many messages were settled after the stop. */
+  /** How many messages were settled after the shutdown began. */
   readonly settledDuringGrace: number
-  /** How many messages the backend did not confirm in time. They come back when their leases end, unless they were settled. */
+  /**
+   * For how many messages the backend did not confirm the settlement or release in time. Unless it took effect anyway,
+   * they are redelivered when their leases expire.
+   */
   readonly abandoned: number
 }
 
-/** How the messages of a run ended. */
+/** Counts the messages that a flow has processed, by how they were settled. */
 export interface Summary extends Released {
   readonly acked: number
   readonly requeued: number
   readonly deadLettered: number
-  /** How many messages were lost to another consumer, because their leases had ended. */
+  /** How many messages this consumer could not settle, because it had lost their leases. */
   readonly lost: number
 }
 
-/** The result of a sink. */
+/** What a sink such as `runWorker` or `drain` resolves to. */
 export interface SinkSummary extends Summary {
   /**
-   * True if a signal or `source.stop()` has stopped the flow or one of its sources. False if the flow has come to its
-   * end. Each sink sets this property. It is not enumerable, so a summary still equals an object of its counts.
+   * `true` if a signal or `source.stop()` has shut down the flow or one of its sources, and `false` if the flow
+   * completed by itself. Every sink sets this property. It is not enumerable, so a test can compare a summary with a
+   * plain object of counts.
    */
   readonly stopped?: boolean
 }
 
 /**
- * How a delivery ended. `'lost'` means that the worker has lost its claim, for example because the lease ended. The message itself
- * is not lost.
+ * How a delivery was settled. `'lost'` means that the worker has lost its claim, for example because the lease expired.
+ * The message itself is not lost.
  */
 export type SettledAs = 'acked' | 'requeued' | 'dead-lettered' | 'released' | 'cancelled' | 'lost'
 
-/** An attempt that failed, and what happens to the message. */
+/** The argument of `onFailure`: a failed attempt, and what happens to its message next. */
 export interface Failure {
-  /** The name of the step, if a closure of a workflow has failed. `id` is then that of the run. */
+  /** The name of the workflow step, if a `run.do` callback has failed. `id` is then the id of the run. */
   readonly step?: string
   /** The `name` of the stage or the handler that has failed. Without a `name`, it is the name of the operator. */
   readonly stage?: string
-  /** Which part of the message has failed: its index in each split, from 0. The eighth row of a file is `[7]`. */
+  /**
+   * If a part of a split message has failed, its zero-based index in each split. For example, the eighth row of a file
+   * is `[7]`.
+   */
   readonly part?: readonly number[]
-  /** The name of the queue in which `setAside` has stored that part. The message continues, and `next` is `'none'`. */
+  /**
+   * The name of the queue to which `setAside` has moved the failed part. The rest of the message continues, and `next`
+   * is `'none'`.
+   */
   readonly setAsideTo?: string
   /**
-   * The size of the batch, if a whole batch has failed and this message may not be the cause. The message runs again, and no attempt is
-   * counted. A message that turns out to be at fault gets another failure, without this field.
+   * Present if a whole batch has failed, and this message may not be the cause: the size of that batch. The message
+   * runs again without using an attempt. If it turns out to be at fault, `onFailure` is called again without this
+   * field.
    */
   readonly batchSize?: number
   readonly queue: string
@@ -57,44 +69,49 @@ export interface Failure {
   /** The key of the message, if it has one. */
   readonly key?: string
   /**
-   * The payload of the message, as its source has delivered it. It is not enumerable, so a log or a spread of the failure leaves it out.
+   * The payload of the message, as its source delivered it. It is not enumerable, so logging or spreading the failure
+   * omits it.
    *
    * | what has failed | `payload` |
    * |---|---|
-   * | a step downstream of `mapPayload` | the payload of the message, and not the result of that stage |
-   * | a part | the payload of the whole message. `part` has the index |
+   * | a step downstream of `mapPayload` | the original payload, not the result of that stage |
+   * | a part of a split message | the payload of the whole message. `part` has the index |
    * | a batch | the payload of the one message that `id` names |
-   * | a run, a schedule, or a message that a broker delivers beyond its last attempt | `undefined` |
+   * | a workflow run, a schedule, or a message that a broker delivers after its last attempt | `undefined` |
    *
-   * A message that does not decode causes no failure. It becomes a dead letter, with a warning and the event `decode-failed`.
+   * A payload that cannot be decoded is not reported as a failure. It becomes a dead letter, with a warning and a
+   * `decode-failed` event.
    */
   readonly payload?: unknown
   /** The attempt that failed, from 1. */
   readonly attempt: number
   readonly error: unknown
   /**
-   * What the worker will do with the message. The store has not confirmed that yet. For example, if the queue for dead letters refuses the
-   * message, the message is retried. So one message can report `'dead-letter'` several times.
+   * What the worker is about to do with the message. The store has not confirmed it yet. For example, if the
+   * dead-letter queue rejects the message, the message is retried instead, so one message can report `'dead-letter'`
+   * several times.
    *
-   * `'none'`: no attempt and no dead letter follows. The message is settled already, it is a request, or its queue is
-   * ephemeral and it has no attempt left.
+   * `'none'` means that neither a retry nor a dead letter follows: the message is already settled, is a request, or has
+   * no attempt left in an ephemeral queue.
    */
   readonly next: 'retry' | 'dead-letter' | 'none'
   /**
-   * The least number of milliseconds until the next attempt. A requeued message then waits behind the backlog. In an outage, the
-   * message may also have to wait for a probe of its key.
+   * The minimum number of milliseconds until the next attempt. The message may wait longer behind a backlog, or during
+   * an outage, until a trial call for its key is allowed.
    */
   readonly delayMs: number
   /**
-   * Present if `outlastOutages` treats the failure as an outage, so that it costs no attempt. `since` is when the message or its key
-   * began to fail, in epoch milliseconds. A deploy resets it only on a broker, or if the message has waited in a lane so far.
+   * Present if the failure is treated as an outage (see `outlastOutages`), and so uses no attempt.
+   *
+   * `since` is when the message or its key began to fail, in epoch milliseconds. It survives a deploy, except on a
+   * broker, or if the message has so far waited only inside the worker.
    */
   readonly outage?: { readonly since: number }
 }
 
 /**
- * A failure whose payload has a type. `queue.work` and `queue.runWorker` infer that type. The sink of a pipeline knows only the type
- * of the results, so declare the parameter there.
+ * A `Failure` with a typed `payload`. `queue.work` and `queue.runWorker` infer the type. With a pipeline, the sink
+ * cannot infer it, so annotate the parameter of `onFailure`.
  *
  * @example
  * ```ts
@@ -110,55 +127,72 @@ export interface FailureOf<T> extends Failure {
 export type SourceEvent =
   /** An attempt has failed. The event has the fields that `onFailure` gets. */
   | ({ readonly type: 'failed' } & Failure)
-  /** This process opened the queue with another value of a shared setting, and so changed it for all processes. */
+  /**
+   * This process opened the queue with a different value for a shared setting, which changed the setting for all
+   * processes.
+   */
   | { readonly type: 'setting-changed'; readonly field: string; readonly from: unknown; readonly to: unknown }
   /**
-   * An ephemeral queue or a group has lost `missed` messages: it was full, they have expired, or it keeps no dead letters.
-   * `undefined`: the whole queue was gone, so their number is not known.
+   * An ephemeral queue or a topic's group has lost `missed` messages, because it was full, they expired, or it keeps no
+   * dead letters. `missed` is `undefined` if the whole queue was deleted, so that the number is unknown.
    */
   | { readonly type: 'gap'; readonly missed: number | undefined }
-  /** The backend granted this many messages. */
+  /** The consumer has claimed `count` messages from the store. */
   | { readonly type: 'claimed'; readonly count: number }
-  /** Your code has got the message. */
+  /** The message was passed to your code. */
   | { readonly type: 'delivered'; readonly id: string; readonly attempt: number }
-  /** A delivery has ended, for example by an ack. */
+  /** A delivery was settled, for example by an ack. */
   | { readonly type: 'settled'; readonly id: string; readonly as: SettledAs }
-  /** The engine released a message, because its consumer was stopped, say. */
+  /** Millrace has returned a message to the queue, for example because its consumer was shut down. */
   | { readonly type: 'released'; readonly id: string }
   /** The backend says that this consumer does not hold the message any more. */
   | { readonly type: 'lease-lost'; readonly id: string }
-  /** The backend did not confirm a renewal before the lease ended. */
+  /** The lease expired before the backend confirmed a renewal. */
   | { readonly type: 'lease-expired'; readonly id: string }
-  /** Renewals had failed, but one was confirmed before the lease ended. */
+  /** Lease renewals had been failing, but one succeeded before the lease expired. */
   | { readonly type: 'lease-restored'; readonly id: string }
   /**
-   * On etcd, one lease keeps all claims of a queue object alive. `expired`: it has ended, and the claims with it.
-   * `restored`: the next claims have a new one. `failed`: etcd grants no new one now.
+   * On etcd, all claims of a `Queue` object share one lease, whose state has changed. `'expired'`: the lease has
+   * expired, which ends all those claims. `'restored'`: there is a new lease for the next claims. `'failed'`: etcd does
+   * not grant a new lease now.
    */
   | { readonly type: 'lease'; readonly state: 'expired' | 'restored' | 'failed' }
   /** The payload does not decode, or does not fit the schema. The message becomes a dead letter. */
   | { readonly type: 'decode-failed'; readonly id: string; readonly error: unknown }
-  /** A codec or a schema cannot work now. The consumer tries again after `delayMs`, and counts no attempt. */
+  /**
+   * A codec or a schema is temporarily unavailable. The consumer tries again after `delayMs`, without counting an
+   * attempt.
+   */
   | { readonly type: 'codec-unavailable'; readonly id: string; readonly error: unknown; readonly delayMs: number }
-  /** As many deliveries are unsettled as `credit` allows, so the source delivers no more for now. */
+  /** The number of unsettled deliveries has reached `credit`, so the source delivers no more until one is settled. */
   | { readonly type: 'credit-limited'; readonly credit: number }
   /**
-   * The way in which the source is read holds it to `limit` deliveries at a time. `'unsettled'`: user code holds that many and wants
-   * more. `'no-handle'`: a handler in an RxJS operator acks by hand. `'switched'`: `switchMap` has aborted a handler.
-   * `'cancelled'`: another RxJS operator has, such as `timeout`.
+   * The code that reads the source limits it to `limit` deliveries at a time. `why` names the cause:
+   *
+   * - `'unsettled'`: your code holds that many unsettled deliveries, and waits for more.
+   * - `'no-handle'`: a handler inside an RxJS operator acks manually, instead of using `handle`.
+   * - `'switched'`: `switchMap` has aborted a handler.
+   * - `'cancelled'`: another RxJS operator, such as `timeout`, has aborted a handler.
    */
   | {
       readonly type: 'held-back'
       readonly why: 'unsettled' | 'no-handle' | 'switched' | 'cancelled'
       readonly limit: number
     }
-  /** A message is acked before all work on it is done, because a handler gets the results of another. */
+  /**
+   * The pipeline has two handlers in a row. The first one acks the message, before the second has processed its result.
+   */
   | { readonly type: 'acks-early'; readonly why: 'second-handler' }
   /**
-   * The operators behind a handler have ended before they were done with the results of acked messages. `'grace'`: the grace of a
-   * stop was over, or a sink has cut them. `'source-signal'`: the signal of a source has sent them its error.
-   * `'unsubscribed'`: the flow was left.
-   * `wasAtWork`: a function was running on a result. Otherwise results may have waited in a buffer or for a timer.
+   * The operators downstream of a handler were ended before they had processed all results of messages that are already
+   * acked. `why` names the cause:
+   *
+   * - `'grace'`: the grace period of a shutdown was over, or the sink unsubscribed from them.
+   * - `'source-signal'`: a source's signal aborted, which sent them an error.
+   * - `'unsubscribed'`: the consumer unsubscribed, or left its loop.
+   *
+   * `wasAtWork` is true if a function was still running on a result. Otherwise, results may have been waiting in a
+   * buffer or for a timer.
    */
   | {
       readonly type: 'results-cut'
@@ -167,45 +201,68 @@ export type SourceEvent =
     }
   /** A setting has turned the `prefetch` of this worker off. */
   | { readonly type: 'prefetch-off'; readonly why: PrefetchObstacle }
-  /** A message was delivered, and the consumer has settled no message for a whole lease. Or a loop has skipped the message. */
+  /**
+   * A message is still unsettled, and the consumer has settled no message for a whole lease period, or a loop has moved
+   * on without settling it.
+   */
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
-  /** The handler has shown no progress for the `maxLeaseMs` that you have set, which ends its lease. Without one, for an hour. */
+  /**
+   * A handler has reported no progress for `maxLeaseMs`, so its lease is no longer renewed. If you have not set
+   * `maxLeaseMs`, this event comes after an hour, and the renewals continue.
+   */
   | { readonly type: 'stuck'; readonly id: string }
-  /** The handler has not ended within `graceMs` after its timeout, its `maxLeaseMs` or the loss of its message. After `queue.cancel`, it has five minutes by default. Its lane takes the next call. */
+  /**
+   * Millrace has stopped waiting for a handler, and gives its concurrency slot to the next message. The handler did not
+   * return within `graceMs` after its timeout, its `maxLeaseMs` or the loss of its lease. After `queue.cancel`, the
+   * default wait is five minutes.
+   */
   | { readonly type: 'given-up'; readonly id: string }
-  /** The message has lost its lease twice, and may kill its process. The consumer holds nothing else while it runs. */
+  /**
+   * The message has lost its lease twice, so it may be crashing its process. The consumer processes no other message
+   * while it runs.
+   */
   | { readonly type: 'runs-alone'; readonly id: string }
   /** A `circuitBreaker` has opened after this failure: nothing is claimed for `halfOpenAfterMs`. */
   | { readonly type: 'circuit-opened'; readonly error: unknown; readonly halfOpenAfterMs: number }
-  /** A message was done while the circuit was half open, so messages are claimed as before. */
+  /** A message succeeded while the `circuitBreaker` was half-open, so claiming continues as normal. */
   | { readonly type: 'circuit-closed' }
   /** A handler has reported progress. */
   | { readonly type: 'progress'; readonly id: string; readonly value: unknown }
   /**
-   * A warning that has no event type of its own. A pipeline, a workflow or a backend may send it.
-   * Only the oldest open queue gets a warning about the whole store.
+   * A warning that has no event type of its own. Despite the name, it can come from a pipeline or a workflow, as well
+   * as from a backend. A warning about the whole store goes only to the backend's oldest open queue.
    */
   | { readonly type: 'backend-warning'; readonly code: string; readonly message: string }
   /** The store cannot be reached. The consumer waits for as long as that takes. */
   | { readonly type: 'reconnecting'; readonly error: unknown }
-  /** The store answers again. */
+  /** The store can be reached again. */
   | { readonly type: 'reconnected' }
-  /** Another call has failed, such as an ack that the store has refused. For a `cleanUp`, `cleanUpOf` is the id of its message. */
+  /**
+   * Something other than a handler has failed, such as an ack that the store rejected. If a `cleanUp` function has
+   * failed, `cleanUpOf` is the id of its message.
+   */
   | { readonly type: 'error'; readonly error: unknown; readonly cleanUpOf?: string }
 
-/** An event that Millrace itself makes. Its warning is in the table. */
+/**
+ * An event that Millrace itself emits, as opposed to a third-party driver. Its `code`, if any, must be a known
+ * `WarningCode`.
+ */
 export type OwnEvent = SourceEvent & { readonly code?: WarningCode }
 
 /**
- * A problem that is not reported as the error of any call. A recurring problem is reported at most once a minute for each queue object.
- * Queue objects with the same backend and the same `onWarning` report an outage of their store together.
+ * A warning: a problem that no call reports by rejecting. Its `message` says what to do. If the behaviour is intended,
+ * {@link ignoreWarnings} silences the warning.
  *
- * The `message` says what to do. If the warning is intended, {@link ignoreWarnings} turns it off.
+ * A recurring problem is reported at most once a minute for each `Queue` object. Queues with the same backend and the
+ * same `onWarning` share one warning about an outage of their store.
  */
 export interface MillraceWarning extends Error {
   /** The page "Warnings" of the reference explains each code. A third-party driver, or a later release, may have other codes. */
   readonly code: WarningCode | (string & {})
-  /** The code and the cause, such as `'MILLRACE_ERROR:no-keys'`, for {@link ignoreWarnings}. Only the code if the warning names no cause. */
+  /**
+   * The code together with its specific cause, such as `'MILLRACE_ERROR:no-keys'`, which you can pass to
+   * {@link ignoreWarnings}. If the warning has no specific cause, this is just the code.
+   */
   readonly kind?: string
   /** The top frames of an error that looks like a bug, such as a `TypeError`. Node prints them below the message. */
   readonly detail?: string

@@ -1,85 +1,103 @@
-/** The findings of a diagnosis. The API, the CLI, the dashboard and the alert rules share these codes. */
+/**
+ * The public types of findings: the problems that `queue.diagnose()` reports, each with a remedy. `diagnosis/` creates
+ * them, and the API, the CLI, the dashboard and the alert rules share their codes. The reference page "Findings" is
+ * generated from the comments of the codes.
+ */
 import type { ExpectedState } from '../driver/changes.ts'
 import type { RunChoice } from './run-choice.ts'
 
 export type FindingCode =
   /**
-   * Messages are ready, and no limit holds them back, but no worker takes them. Severity: warning, or alarm after a wait of 1 min.
-   * Or no worker sends the schedules of a `Schedules`. Severity: warning.
+   * Messages are ready, and no limit holds them back, but no worker claims them. Severity: warning, or alarm once a
+   * message has waited for 1 min.
+   *
+   * Also reported if no process runs `schedules.runWorker()`, so that schedules do not fire. Severity: warning.
    */
   | 'no-consumer'
   /**
-   * Messages arrive faster than they finish. One burst into an idle queue, such as a map, does not count once it has ended.
-   * Severity: note, then warning after a wait of 10 s, and alarm after 5 min.
+   * Messages arrive faster than they are processed. A single burst into an idle queue, such as from `run.map`, does not
+   * count once it is over. Severity: note, then warning once a message has waited for 10 s, and alarm after 5 min.
    */
   | 'falling-behind'
-  /** The queue has a backlog that shrinks. Severity: note. */
+  /** The queue has a backlog, but it is shrinking. Severity: note. */
   | 'catching-up'
   /**
-   * A handler has reported no progress for ten times as long as other messages take, and for at least 15 s. With too few other
-   * messages to compare, the limit is 1 to 5 min. Severity: usually warning, or alarm when a ready message has waited for 15 min.
+   * A handler has reported no progress for ten times as long as other messages take, and for at least 15 s. If there
+   * are too few other messages to compare with, the threshold is 1 to 5 min. Severity: usually warning, or alarm once a
+   * ready message has waited for 15 min.
    *
-   * Or messages wait, and the dashboard or `status --watch` has seen none finish for 10 s, as while killed workers still
-   * have their leases. Severity: note.
+   * Also reported if messages are waiting, and the dashboard or `status --watch` has seen none finish for 10 s. That
+   * happens, for example, while killed workers still hold their leases. Severity: note.
    */
   | 'stuck'
   /**
-   * A message has become a dead letter in the last hour. Severity: warning while that is recent, or alarm if at least half of the messages
-   * that finish become dead letters.
+   * Messages are failing. Each of these problems gets its own finding with this code:
    *
-   * Or messages wait for retries. Severity: warning if most of the latest 32 messages have failed, or three in a row. Warning too if
-   * at least ten have failed three times, and they are more than the successes of a minute. Note if fewer have, or if the latest message has
-   * met a bug. Alarm if nearly all calls fail. A first or second failure beside successes is no finding.
-   * Note too if the last three calls have failed, and their messages have left the queue.
-   *
-   * Or `outlastOutages` lets messages wait, and no call succeeds. Severity: warning, or alarm when the outage has stalled the queue for 5
-   * min. The backlog, the cooldown and the old claims that the outage causes get no findings of their own.
-   *
-   * Or all calls of one worker fail. Severity: warning, or alarm if those are nearly all calls and cost attempts. Or some keys wait
-   * out an outage while others succeed. Severity: note. Each of these problems has a finding of its own.
-   *
-   * Or the queue holds the dead letters of another queue, or rows that were set aside, and shows no sign of a worker.
-   * A few `take()` calls do not count as a worker. Severity: warning. This finding replaces `no-consumer`.
+   * - **Dead letters:** a message has become a dead letter in the last hour. Severity: warning while that is recent, or
+   *   alarm if at least half of the messages that finish become dead letters.
+   * - **Retries:** messages wait for a retry. It is an alarm if nearly all calls fail. It is a warning if most of the
+   *   latest 32 messages have failed, or three in a row, or if at least ten messages have failed three times and
+   *   outnumber the successes of a minute. It is a note if fewer have failed three times, if the latest message has hit
+   *   a bug, or if the last three calls have failed and their messages have left the queue. A first or second failure
+   *   among successes is not reported.
+   * - **An outage:** `outlastOutages` lets messages wait, and no call succeeds. Severity: warning, or alarm once the
+   *   queue has been stalled for 5 min. The backlog, the cooldown and the long claims that the outage causes are not
+   *   reported separately.
+   * - **One bad worker:** all calls of one worker fail. Severity: warning, or alarm if those are nearly all calls, and
+   *   they use attempts.
+   * - **Failing keys:** some keys wait out an outage while others succeed. Severity: note.
+   * - **Unprocessed dead letters:** the queue holds another queue's dead letters, or rows that were set aside, and
+   *   seems to have no worker. A few `take()` calls do not count as a worker. Severity: warning. This finding replaces
+   *   `no-consumer`.
    */
   | 'failing'
   /**
-   * The queue or a key is paused. Severity: warning if messages wait, otherwise note, or alarm if an unfinished `millrace copy` is the
-   * cause.
+   * The queue or a key is paused. Severity: warning if messages are waiting, and otherwise note. It is an alarm if an
+   * unfinished `millrace copy` has caused the pause.
    */
   | 'paused'
   /**
-   * `maxClaimed`, `perKey` or a cooldown holds messages back, or a message waits out a `RetryAfter` in a lane. Severity: note. A `rate`
-   * causes no finding.
+   * A limit holds messages back. There are three cases:
    *
-   * Or an ordered key waits for a message that keeps failing. Severity: warning.
-   *
-   * Or the published reports show that one worker holds the backlog, while other workers find no message. Severity: note.
+   * - `maxClaimed`, `perKey` or a cooldown holds messages back, or a message waits out a `RetryAfter` inside a worker.
+   *   Severity: note. A `rate` is not reported.
+   * - A key whose messages run in order is blocked by a message that keeps failing. Severity: warning.
+   * - The published reports show that one worker has buffered the backlog, while other workers find no message.
+   *   Severity: note.
    */
   | 'limited'
   /**
    * The queue has reached 90 % of its `maxLength` or `maxBytes`. Severity: warning, or alarm at 100 %.
    *
-   * Or the whole store has only a fifth of its space left. Severity: warning, or alarm at a twentieth. The `sentence` names the queues that
-   * take the most space.
+   * Also reported if the whole store has only 20 % of its space left. Severity: warning, or alarm at 5 %. The
+   * `sentence` names the queues that take the most space. The store's capacity is determined as follows:
    *
-   * Millrace reads `maxmemory` or the host's memory on Redis, which needs the command `INFO`, and `max_page_count` and the free disk
-   * space on SQLite. It reads etcd's quota from `/metrics`. PostgreSQL needs the setting `millrace.max_size`, which a URL can pass as
-   * `options=-c%20millrace.max_size=40GB`.
+   * - Redis: `maxmemory` or the host's memory, which requires the `INFO` command.
+   * - SQLite: `max_page_count` and the free disk space.
+   * - etcd: the quota in `/metrics`.
+   * - PostgreSQL: the setting `millrace.max_size`, which you can pass in the URL as
+   *   `options=-c%20millrace.max_size=40GB`.
    */
   | 'nearly-full'
-  /** The store is a Redis on another host that has neither `appendonly` nor a replica. Severity: note. */
+  /**
+   * The store is a Redis on another host that has neither `appendonly` nor a replica, so a crash of that server would
+   * lose messages. Severity: note.
+   */
   | 'not-durable'
-  /** The store is a Redis with a `maxmemory` and a `volatile-…` policy, as on ElastiCache and Azure by default. Severity: note. */
+  /**
+   * The store is a Redis with a `maxmemory` and a `volatile-…` eviction policy, which is the default on ElastiCache and
+   * Azure. When it is full, it may delete outcomes and histories early. Severity: note.
+   */
   | 'may-evict'
   /**
-   * The diagnosis has not read enough to call the queue or the store healthy. Severity: note if a read has stopped at its bound, or
-   * warning if it has failed.
+   * The diagnosis could not read enough data to confirm that the queue or the store is healthy. Severity: note if a
+   * read stopped at its size limit, or warning if it failed.
    */
   | 'unchecked'
 
 export type Severity = 'note' | 'warning' | 'alarm'
 
-/** One problem of a queue. */
+/** One problem that `queue.diagnose()` has found, with its remedy. */
 export interface Finding {
   readonly code: FindingCode
   readonly severity: Severity
@@ -88,9 +106,12 @@ export interface Finding {
   readonly remedy: Remedy
   /** The problem affects the whole store, so `sentence` may name other queues. Absent otherwise. */
   readonly isOfStore?: true
-  /** The messages have failed in another queue, and this queue only holds them. Absent otherwise. */
+  /** Present if the messages have failed in another queue, and this queue only holds their dead letters. */
   readonly holdsLetters?: true
-  /** The code of another finding that has the same cause, and the fix for both. The CLI and the dashboard show the two as one. */
+  /**
+   * The code of another finding that has the same cause, and whose remedy fixes both. The CLI and the dashboard merge
+   * the two.
+   */
   readonly partOf?: FindingCode
 }
 
@@ -99,37 +120,49 @@ export interface Remedy {
   readonly text: string
   /** Present if Millrace can apply the fix. The CLI prints it as a line to copy, and the dashboard shows it as a button. */
   readonly action?: RemedyAction
-  /** Messages keep becoming dead letters until you pause the queue of `action`. The CLI and the dashboard offer that pause first. */
+  /**
+   * Present if messages keep becoming dead letters until you pause the queue that `action` names. The CLI and the
+   * dashboard offer that pause first.
+   */
   readonly pauseFirst?: true
 }
 
-/** `queue` is the name in the store, so that of a group begins with `@topic/`. */
+/**
+ * A fix that the CLI or the dashboard can apply, as structured data. `queue` is the name in the store, so for a topic's
+ * group it begins with `@topic/`.
+ */
 export type RemedyAction =
-  /** With `keepPause` it only ends a cooldown, or the waits of a failing key. Otherwise it has the `pausesTotal` of `stats()`. */
+  /**
+   * Resumes the queue or the key. With `keepPause`, it only ends a cooldown or a key's outage delays. Otherwise it
+   * includes the `pausesTotal` of `stats()`, so that a newer pause can be detected.
+   */
   | {
       readonly verb: 'resume'
       readonly queue: string
       readonly key?: string
       readonly keepPause?: true
       readonly pausesTotal?: number
-      /** How many of those pauses are in force. */
+      /** How many of the `pausesTotal` pauses are still in effect. */
       readonly pausedCount?: number
     }
-  /** Pass `expect` to `queue.retry`. */
+  /** Retries one message: call `queue.retry(id, { expect })`. */
   | { readonly verb: 'retry'; readonly queue: string; readonly id: string; readonly expect: ExpectedState }
   | { readonly verb: 'cancel' | 'why'; readonly queue: string; readonly id: string }
   /** Shows the dead letters, from where they can be requeued. `error` is the error message by which they are grouped. */
   | { readonly verb: 'dead'; readonly queue: string; readonly error?: string }
-  /** Makes the retries of one error ready now. `error` is as for `'dead'`, and `endedRetriesTotal` is that of `stats()`. */
+  /**
+   * Makes the messages that wait for a retry after this `error` ready now. `error` is the error message by which they
+   * are grouped, and `endedRetriesTotal` is the value from `stats()`.
+   */
   | { readonly verb: 'run-retries'; readonly queue: string; readonly error: string; readonly endedRetriesTotal: number }
   | { readonly verb: 'why-run'; readonly workflow: string; readonly id: string }
-  /** Pass `instance` in the `expect` of `workflow.cancel`. */
+  /** Cancels a run: call `workflow.cancel`, and pass `instance` in its `expect` option. */
   | { readonly verb: 'cancel-run'; readonly workflow: string; readonly id: string; readonly instance: string }
   | ValueAction
-  /** Takes the routed dead letter `id` of `queue` back from the queue `from`. */
+  /** Requeues the dead letter `id`, which `deadLetter({ to })` has moved from `queue` to the queue `from`. */
   | { readonly verb: 'send-back'; readonly queue: string; readonly id: string; readonly from: string }
   | { readonly verb: 'retry-run'; readonly workflow: string; readonly id: string; readonly endedAt: number }
-  /** Makes the call of a closure that is due at `dueAt`. */
+  /** Retries a failed `run.do` callback now, instead of at `dueAt`. */
   | {
       readonly verb: 'retry-step'
       readonly workflow: string
@@ -137,17 +170,22 @@ export type RemedyAction =
       readonly step: string
       readonly dueAt: number
     }
-  /** Both end the waits of the workflow's runs. `'wake-runs'` leaves a pause as it is. */
+  /**
+   * Both verbs end the delays of a workflow's runs. `'resume-workflow'` also ends a pause, and `'wake-runs'` does not.
+   */
   | { readonly verb: 'resume-workflow' | 'wake-runs'; readonly workflow: string; readonly pausesTotal?: number }
 
-/** Gives a value to the open `step` of a run. Pass `instance` and `step` as the `expect` of the call. */
+/**
+ * A remedy that sends a value to a run whose `step` is waiting for one. Pass `instance` and `step` in the `expect`
+ * option of the `send` or `post` call.
+ */
 export interface ValueAction {
   readonly verb: 'send' | 'post'
   readonly workflow: string
   readonly id: string
   readonly instance: string
   readonly step: string
-  /** The names under which the step takes a value. If there are several, a person must choose. */
+  /** The value names that the step is waiting for. If there are several, a person must choose one. */
   readonly names: readonly string[]
 }
 
@@ -161,32 +199,44 @@ export interface Advice {
 
 /** One problem of a workflow. */
 export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'holdsLetters' | 'partOf'> {
-  /** Lists the runs that `sentence` counts. Absent if it is about one run, or about none. */
+  /**
+   * A filter for `workflow.list` that selects the runs which `sentence` counts. Absent if the finding is about a single
+   * run, or about none.
+   */
   readonly runs?: RunChoice
   readonly code: /**
-   * No worker serves the workflow. Severity: alarm. Or none serves the queue or the child workflow of a step. Severity: warning, or alarm
-   * after a wait of 1 min.
+   * The workflow has no worker. Severity: alarm. Also reported if the queue or the child workflow of a step has no
+   * worker. Severity: warning, or alarm after a wait of 1 min.
    */
     | 'no-consumer'
     /**
-     * A run is blocked. Severity: alarm. Or a step waits for a blocked child run, or behind a pause. Severity: warning. Or a step has
-     * worked without progress for 5 min, or for 1 min while its queue has a backlog. Severity: note.
+     * One of the following:
+     *
+     * - A run is blocked. Severity: alarm.
+     * - A step waits for a blocked child run, or for a paused queue or workflow. Severity: warning.
+     * - A step has reported no progress for 5 min, or for 1 min while its queue has a backlog. Severity: note.
      */
     | 'stuck'
     /**
-     * A run has failed in the last 15 min, or steps wait for a service or a fix. Severity: warning. Or steps wait for retries, which
-     * count as those of a queue do. Or an undo has failed. Severity: warning, and note after 15 min.
+     * One of the following:
+     *
+     * - A run has failed in the last 15 min, or steps wait for a service or a bug fix. Severity: warning.
+     * - Steps wait for retries. The severity follows the same rules as for a queue.
+     * - An undo has failed. Severity: warning, and note after 15 min.
      */
     | 'failing'
     /** The workflow is paused. Severity: warning if runs wait for the pause to end, otherwise note. */
     | 'paused'
     /** A run waits for a value that only a `send` or a `post` can give. Severity: note. */
     | 'waiting'
-    /** Runs wait for their turn. Severity: note. */
+    /** Runs are queued behind a limit of the workflow. Severity: note. */
     | 'limited'
     /**
-     * The workflow has more than 1,000 runs that are busy, or that sleep for less than an hour. Severity: note. Or the queue of a step cannot be read. Severity: warning. Or the
-     * dashboard cannot read the runs. Severity: alarm.
+     * The diagnosis is incomplete, for one of these reasons:
+     *
+     * - The workflow has more than 1,000 runs that are busy, or that sleep for less than an hour. Severity: note.
+     * - The queue of a step cannot be read. Severity: warning.
+     * - The dashboard cannot read the runs. Severity: alarm.
      */
     | 'unchecked'
 }

@@ -1,21 +1,22 @@
 /**
- * The table of warnings. The compiler holds each warning in `src` to it, and the site makes a page of it.
+ * The list of all warning codes. The compiler checks each warning in `src` against it, and the reference page
+ * "Warnings" is generated from its comments. `engine/observe/causes/` has the causes and messages of each code.
  *
- * The comment of a code says what has happened. If a correct program can get the warning, a paragraph that begins with "Intended:" says
- * how that program turns it off. `engine/observe/causes/` has the causes of each code.
- * Keep the codes in the order of the alphabet.
+ * The comment of a code says what has happened. If a correct program can get the warning, add a paragraph that begins
+ * with "Intended:", and says how to silence it. Keep the codes in alphabetical order.
  */
 
 /** The code of a warning. The page "Warnings" of the reference explains each. */
 export type WarningCode =
   /**
-   * A message is acked before all work on it is done.
+   * A message is acked before all work on it is done, so a failure or a crash in the remaining work is not retried.
    *
    * Intended: make the first handler a `mergeMapSettled`.
    */
   | 'MILLRACE_ACKS_EARLY'
   /**
-   * Some messages block the others. While a broker source is blocked, it does not complete with `until: 'empty'`.
+   * Some messages block the messages behind them. While a broker source is blocked, it does not complete with
+   * `until: 'empty'`.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -27,23 +28,25 @@ export type WarningCode =
    */
   | 'MILLRACE_CIRCUIT_OPENED'
   /**
-   * The clock of a process on etcd was set back. The delays and retries that the process has stored before end that much later.
-   * If the clock is behind now, correct it: other processes end its new delays and times to live too early by that amount.
+   * The clock of a process that uses etcd was set back. The delays and retries that it stored before now become due
+   * that much later. If the clock is now behind, correct it: otherwise other processes end its new delays and times to
+   * live that much too early.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_CLOCK_SET_BACK'
   /**
-   * A codec or a schema cannot work now. The message waits, and loses no attempt. Event: `codec-unavailable`.
+   * A codec or a schema is temporarily unavailable. The message waits, without using an attempt. Event:
+   * `codec-unavailable`.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_CODEC_UNAVAILABLE'
   /**
-   * Your code holds as many unsettled deliveries as the `credit` of the source allows, and waits for more. Or an RxJS
-   * operator gets only one message at a time. Event: `held-back`.
+   * The source has stopped delivering, because your code holds as many unsettled deliveries as its `credit` allows.
+   * Also emitted if an RxJS operator receives only one message at a time. Event: `held-back`.
    *
-   * Intended: if your code acks by hand, give the source a `credit`. Otherwise use `ignoreWarnings`.
+   * Intended: if your code acks manually, give the source a `credit`. Otherwise use `ignoreWarnings`.
    */
   | 'MILLRACE_CREDIT'
   /**
@@ -53,8 +56,8 @@ export type WarningCode =
    */
   | 'MILLRACE_DEAD_LETTER'
   /**
-   * A call has failed outside your handler, or an operator cannot do its job. Ignore only a single cause, because the whole code
-   * includes real errors.
+   * A call outside your handler has failed, or an operator cannot do its job. This code includes real errors, so
+   * silence only a specific cause, never the whole code.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -67,13 +70,15 @@ export type WarningCode =
    */
   | 'MILLRACE_FAILED'
   /**
-   * An ephemeral queue or a group has lost messages. Event: `gap`. Or a store has lost its schedules.
+   * An ephemeral queue or a topic's group has lost messages. Event: `gap`. Also emitted if a store has lost its
+   * schedules.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_GAP'
   /**
-   * Millrace has stopped waiting for a handler that has not ended within `graceMs`, or has dropped acked messages at a cancel.
+   * Millrace has stopped waiting for a handler that did not return within `graceMs`, or has dropped already acked
+   * messages when a flow was cancelled.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -81,7 +86,8 @@ export type WarningCode =
   /** The HTTP server has failed, and has responded to a request with status 500. */
   | 'MILLRACE_HTTP'
   /**
-   * A message of a broker has failed for good, but the adapter keeps no dead letters. So the message comes back.
+   * A message from a broker has failed permanently, but the adapter has nowhere to keep dead letters. So the broker
+   * redelivers the message.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -93,29 +99,31 @@ export type WarningCode =
    */
   | 'MILLRACE_NO_LOGS'
   /**
-   * The store also has messages of this queue in the format of 0.1.0, which no consumer gets. Or the migration of a PostgreSQL
-   * schema has failed, and the process continues with the old schema.
+   * The store has messages of this queue in the format of version 0.1.0, which no consumer receives. Also emitted if
+   * the migration of a PostgreSQL schema has failed, and the process continues with the old schema.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_OLD_FORMAT'
   /**
-   * A service seems to be down, and `outlastOutages` lets its messages wait. The warning names the step, the error and one message.
-   * If the service is up, that message may be bad: cancel it, or it waits for `maxMs`.
+   * A service seems to be down, so `outlastOutages` lets its messages wait. The warning names the step, the error and
+   * one message. If the service is up, that message may be faulty: cancel it, or it keeps waiting until `maxMs`.
    *
-   * Or the step of a run waits in that way, or keeps throwing a `RetryAfter` that specifies no delay.
+   * Also emitted if a workflow step waits out an outage, or keeps throwing a `RetryAfter` that specifies no delay.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_OUTAGE'
   /**
-   * A payload differs from what its producer or its split has made.
+   * The payload that a handler receives differs from what its producer or its split has created, for example because a
+   * long number was rounded.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_PAYLOAD_CHANGED'
   /**
-   * A run has let another run of its key go first, because the two wait for each other.
+   * A workflow run has lent its concurrency slot to another run with the same key, because the two runs were waiting
+   * for each other.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -123,7 +131,8 @@ export type WarningCode =
   /** A connection has come back to the pool inside a transaction. Millrace has closed it, which rolls the transaction back. */
   | 'MILLRACE_POSTGRES_LEAKED_TRANSACTION'
   /**
-   * No PostgreSQL notifications arrive, as through a pooler in transaction mode. A waiting consumer finds a new message seconds late.
+   * No PostgreSQL notifications arrive, for example because of a connection pooler in transaction mode. An idle
+   * consumer then finds new messages only by polling, seconds late.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -135,44 +144,48 @@ export type WarningCode =
    */
   | 'MILLRACE_PREFETCH_OFF'
   /**
-   * A sentinel refuses the subscription to its events, so a planned failover can lose ten seconds of changes.
+   * A Redis sentinel refuses the subscription to its events, so a planned failover can lose ten seconds of changes.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_REDIS_NO_FAILOVER_EVENTS'
   /**
-   * Redis denies access to the pub/sub channels that wake consumers. A waiting consumer finds a new message seconds late.
+   * Redis denies access to the pub/sub channels that wake consumers. An idle consumer then finds new messages only by
+   * polling, seconds late.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_REDIS_NO_HINTS'
   /**
-   * The operators downstream of a handler have ended while they held results of acked messages. Event: `results-cut`.
+   * The operators downstream of a handler were ended while they still held results. The messages of those results are
+   * already acked, and are not redelivered. Event: `results-cut`.
    *
    * Intended: give the sink `whenStopped: 'cut'`, or use `ignoreWarnings`.
    */
   | 'MILLRACE_RESULTS_CUT'
   /**
-   * A message has lost its lease twice since its last finished call or new cursor, and may kill its process. So the worker runs it alone.
-   * Event: `runs-alone`.
+   * A message has lost its lease twice since it last finished a call or saved a cursor, so it may be crashing its
+   * process. The worker therefore runs it with no other message. Event: `runs-alone`.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_RUNS_ALONE'
   /**
-   * A schedule has no slot left before its `endAt`.
+   * A schedule has no occurrence left before its `endAt`, so it will not fire again.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_SCHEDULE_ENDED'
   /**
-   * This process has set a schedule and consumes its target, but no process runs `schedules.runWorker`.
+   * This process has set a schedule and consumes its target, but no process runs `schedules.runWorker`, so the schedule
+   * does not fire.
    *
    * Intended, as in a staging copy: `ignoreWarnings`.
    */
   | 'MILLRACE_SCHEDULE_UNSENT'
   /**
-   * This process has opened a queue with another value of a shared setting, and has changed it for all processes. Event: `setting-changed`.
+   * This process has opened a queue with a different value for a shared setting, which has changed the setting for all
+   * processes. Event: `setting-changed`.
    *
    * Intended: change the setting with `queue.configure()`.
    */
@@ -192,25 +205,26 @@ export type WarningCode =
    */
   | 'MILLRACE_SQLITE_VERSION'
   /**
-   * A message may never finish, or finished work runs again. `'MILLRACE_STALLED:repeated'` selects all causes except `unsettled` and `dropped`.
+   * A message may never finish, or work that has already finished keeps running again. In `ignoreWarnings`,
+   * `'MILLRACE_STALLED:repeated'` selects all causes except `unsettled` and `dropped`.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_STALLED'
   /**
-   * A run has stopped a step that may have taken effect before its worker was lost.
+   * A workflow run has stopped a step after the step's worker was lost, so the step may or may not have taken effect.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_STEP_IN_DOUBT'
   /**
-   * The retry of a run has kept work that it may have to repeat.
+   * A retried workflow run has kept the result of an earlier step, although that step may need to run again.
    *
    * Intended: set `afterRetry: 'keep'`.
    */
   | 'MILLRACE_STEP_KEPT'
   /**
-   * The function of a run has ended before some of its steps could begin. Usually an `await` is missing.
+   * A workflow function has finished before some of its steps could start. Usually an `await` is missing.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -228,14 +242,14 @@ export type WarningCode =
    */
   | 'MILLRACE_TARGET'
   /**
-   * A marble test checks less than it seems to. The clock of `marbles` has ended while work was still due.
-   * Or a `testQueue` has dropped a repeated letter as a duplicate.
+   * A marble test checks less than it seems to: the virtual clock of `marbles` has stopped while work was still due, or
+   * a `testQueue` has dropped a repeated letter of the diagram as a duplicate.
    *
    * Intended: pass `maxFrames` to end the clock, or give the letter an `id` to test duplicates.
    */
   | 'MILLRACE_TEST_SCHEDULER'
   /**
-   * A worker cannot offer places to queued runs, and tries again.
+   * A worker has failed to offer free concurrency slots to queued workflow runs, and will try again.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -253,11 +267,11 @@ export type WarningCode =
    */
   | 'MILLRACE_UNREACHABLE'
   /**
-   * A run has not used a value that was sent to it.
+   * A workflow run has not consumed a value that was sent to it.
    *
    * Intended: `ignoreWarnings`.
    */
   | 'MILLRACE_VALUE_UNUSED'
 
-/** Sends a warning of Millrace's own. A driver of another author may use any code. */
+/** Emits one of Millrace's own warnings, so `code` must be a known code. Third-party drivers may use any code. */
 export type Warn = (code: WarningCode, message: string) => void

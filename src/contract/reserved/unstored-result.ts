@@ -1,6 +1,9 @@
 /**
- * The mark that an outcome has in place of a value that its handler has returned without `storeResult`. It is a stored reason without a text,
- * so each release reads it as no result. Many handlers return a value by accident, so the quick acks of a store must take it too.
+ * Defines the one-byte marker that an ack stores when the handler returned a value, but `storeResult` was not set.
+ * `queue.outcome()` can then explain why the result is missing.
+ *
+ * The byte is the encoding of a `resultError` with an empty text, so every release reads it as "no result". Many
+ * handlers return a value by accident, so the fast ack paths of the stores must support the marker too.
  */
 import type { SettleCommand } from '../driver/changes.ts'
 

@@ -1,11 +1,16 @@
 /**
- * Keeps async contexts apart. Work that outlives its caller, or serves many callers, runs in the empty context.
+ * Helpers that control which async context (`AsyncLocalStorage`) code runs in. The engine and the backends run work
+ * that outlives its caller, or serves many callers, in an empty context.
  *
- * A timer, a socket and a loop keep the context in which they began. So the span of a program's start would get each later poll.
+ * A timer, a socket or a loop keeps the context in which it was started. Without these helpers, the tracing span that
+ * was active when a worker started would become the parent of every later poll.
  */
 import { AsyncResource } from 'node:async_hooks'
 
-/** The symbols under which a resource holds its context: under `--no-async-context-frame`, and by default. */
+/**
+ * The descriptions of the symbols under which an `AsyncResource` stores its context. Node uses the first with
+ * `--no-async-context-frame`, and the second by default.
+ */
 const CONTEXT_KEYS = ['kResourceStore', 'context_frame']
 
 interface DenoCore {
@@ -16,7 +21,10 @@ interface DenoCore {
 const root = emptyResource()
 const rootOfDrivers = emptyResource()
 
-/** A framework may load this module inside a request, and no runtime has a public call that leaves every `AsyncLocalStorage`. */
+/**
+ * Creates an `AsyncResource` with an empty context, by clearing its internal fields. A framework may load this module
+ * inside a request, and no runtime has a public API that exits every `AsyncLocalStorage`.
+ */
 function emptyResource(): AsyncResource {
   const resource = outsideDenosContext(() => new AsyncResource('millrace.background'))
   for (const key of Object.getOwnPropertySymbols(resource))
@@ -24,7 +32,10 @@ function emptyResource(): AsyncResource {
   return resource
 }
 
-/** On Deno the context of a resource is private. So the resource must be made in the empty context. */
+/**
+ * On Deno, runs `work` in the empty context. Deno keeps the context of an `AsyncResource` private, so it cannot be
+ * cleared after the resource is created.
+ */
 function outsideDenosContext<R>(work: () => R): R {
   const deno = Reflect.get(globalThis, 'Deno')
   const core: DenoCore | undefined = deno?.[deno.internal]?.core
@@ -38,22 +49,33 @@ function outsideDenosContext<R>(work: () => R): R {
   }
 }
 
-/** Calls `work` now, outside the caller's async context. A caller that awaits the result goes on in its own context. */
+/**
+ * Calls `work` synchronously in an empty async context. A caller that awaits the result continues in its own context.
+ */
 export function inBackground<R>(work: () => R): R {
   return root.runInAsyncScope(isolate<R>, undefined, work)
 }
 
-/** As `inBackground`, for the calls to a driver. They share one context, because a copy for each claim and ack slows a worker down. */
+/**
+ * Like `inBackground`, but all calls share one empty context. It is for driver calls, because creating a context for
+ * each claim and ack would slow a worker down.
+ */
 export function inDriverContext<R>(work: () => R): R {
   return rootOfDrivers.runInAsyncScope(work)
 }
 
-/** Calls user code now, in a copy of the caller's async context. Otherwise its `enterWith` would change the caller's context. */
+/**
+ * Calls user code synchronously in a copy of the current async context, so that an `enterWith` in that code cannot
+ * change the caller's context.
+ */
 export function isolate<R>(work: () => R): R {
   return new AsyncResource('millrace.work').runInAsyncScope(work)
 }
 
-/** Returns an `isolate` for the present async context, whichever context later calls it. */
+/**
+ * Captures the current async context. The returned function works like `isolate`, but always copies the captured
+ * context, wherever it is called from.
+ */
 export function captureContext(): typeof isolate {
   const resource = new AsyncResource('millrace.context')
   return <R>(work: () => R): R => resource.runInAsyncScope(isolate<R>, undefined, work)

@@ -1,44 +1,61 @@
 /**
- * The clock of the engine, and of the connections to Redis and etcd. They use no native timers, so a test can play their time.
+ * The `Clock` abstraction, and timer helpers that build on it. The engine and the Redis and etcd connections use it
+ * instead of native timers, so that a marble test can run them in virtual time.
  *
- * Real time never jumps: otherwise a correction of the system clock could end all leases at once. Instants look like epoch
- * milliseconds. In a marble test, time comes from the test's scheduler.
+ * The real clock is monotonic, because otherwise a correction of the system clock could expire all leases at once. Its
+ * values still look like epoch milliseconds.
  */
 import timers from 'node:timers'
 import type { SchedulerLike } from 'rxjs'
 import type { Claim } from '../driver/driver.ts'
 import { defaultScheduler } from './default-scheduler.ts'
 
-/** Saved at load time, because fake timers replace the functions of `node:timers` too, and a CommonJS import would see that. */
+/**
+ * The real timer functions, saved at load time. Fake timers also replace the exports of `node:timers`, and a CommonJS
+ * import would see the replacements.
+ */
 const { setImmediate, setTimeout: setRealTimeout } = timers
 
-/** The longest delay of a native timer. A longer delay takes several timers. */
+/** The longest delay that a native timer supports. A longer delay is split into several timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1
-/** Node keeps an empty list of timers until their delay is over. For longer delays such lists could pile up. */
+/**
+ * The longest delay for which `stop()` lets Node keep its empty timer list for reuse. Node keeps such a list until its
+ * delay is over, so lists for longer delays could pile up.
+ */
 const SHORT_TIMER_MS = 5_000
 const VIRTUAL_POLL_SHARE = 1 / 20
 
 export interface Timer {
-  /** A second call is harmless. */
+  /** Cancels the timer. A second call is harmless. */
   stop(): void
-  /** Says whether the timer keeps the process alive. Only a timer of real time has this method. */
+  /**
+   * Sets whether the timer keeps the process alive, like `ref()` and `unref()`. Only timers of the real clock have this
+   * method.
+   */
   keepAlive?(keepsAlive: boolean): void
 }
 
 /**
- * Why a timer may repeat for ever: it polls or samples, it renews leases, or it waits for the store. The last kind leads to work only
- * while the store has some.
+ * Labels a housekeeping timer that may repeat for ever, so that a marble test does not wait for it. `'poll'` polls or
+ * samples, `'renewal'` renews leases, and `'store'` waits for the store. A `'store'` timer leads to work only while the
+ * store has some.
  */
 export type Upkeep = 'poll' | 'renewal' | 'store'
 
 export interface TimerOptions {
   /** With `true`, the timer does not keep the process alive. Default `false`. */
   readonly unref?: boolean
-  /** A marble test does not run past its last frame for upkeep. Default: the timer leads to work. */
+  /**
+   * Marks a housekeeping timer, for which a marble test does not run past its last frame. By default, a timer is
+   * assumed to lead to real work.
+   */
   readonly upkeep?: Upkeep
 }
 
-/** Not with Node's `Abortable`, because the published types must compile without those of Node. */
+/**
+ * The options of `sleep`. This does not extend Node's `Abortable`, because the published types must compile without
+ * Node's types.
+ */
 export interface SleepOptions extends TimerOptions {
   readonly signal?: AbortSignal | undefined
 }
@@ -46,11 +63,14 @@ export interface SleepOptions extends TimerOptions {
 export interface Clock {
   now(): number
   after(delayMs: number, work: () => void, options?: TimerOptions): Timer
-  /** Runs `work` when the pending promise callbacks have run, before any timer. In virtual time at once. */
+  /**
+   * Runs `work` after the pending promise callbacks, and before any timer. In virtual time, it runs `work`
+   * synchronously.
+   */
   afterMicrotasks(work: () => void): void
   /** Resolves in the next iteration of the event loop, when all work that needs no I/O is done. */
   yieldToEventLoop(): Promise<void>
-  /** As `Math.random()`. In virtual time always 0.5. */
+  /** Like `Math.random()`. In virtual time it always returns 0.5, so that tests are deterministic. */
   random(): number
 }
 
@@ -59,27 +79,31 @@ export function clockOf(scheduler: SchedulerLike | undefined): Clock {
   return scheduler === undefined ? REAL_CLOCK : virtualClock(scheduler)
 }
 
-/** The instant of a claim, by the store's clock. */
+/** Returns when a message was claimed, by the store's clock. */
 export function claimedAtOf({ leaseExpiresAt, leaseMs }: Claim): number {
   return leaseExpiresAt - leaseMs
 }
 
-/** Without this, a process that waits only for an `AbortSignal.timeout()` would exit before the signal aborts. */
+/**
+ * Keeps the process alive until the returned timer is stopped. Without it, a process that waits only for an
+ * `AbortSignal.timeout()` would exit before the signal aborts.
+ */
 export function keepProcessAlive(): Timer {
-  // Virtual time keeps the process alive by itself. A worker that the test leaves behind must not do so afterwards.
+  // Do nothing in virtual time, which keeps the process alive by itself. A worker that a test leaves running must not
+  // keep the process alive afterwards.
   if (defaultScheduler()) return { stop: () => {} }
   const interval = setInterval(() => {}, MAX_TIMER_MS)
   return { stop: () => clearInterval(interval) }
 }
 
-/** The real clock counts from this instant. */
+/** The epoch time to which `REAL_CLOCK` adds `performance.now()`. */
 export const CLOCK_ORIGIN = performance.timeOrigin
 
 export const REAL_CLOCK: Clock = {
   now: () => CLOCK_ORIGIN + performance.now(),
   after: realTimer,
   afterMicrotasks: (work) => process.nextTick(work),
-  // Not the global one, because a close must end under the fake timers of a test runner too.
+  // Uses the saved `setImmediate`, so that `close()` also finishes under a test runner's fake timers.
   yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
   random: Math.random,
 }
@@ -91,11 +115,12 @@ function realTimer(delayMs: number, work: () => void, options?: TimerOptions): T
     else timeout = setTimeout(arm, MAX_TIMER_MS, leftMs - MAX_TIMER_MS)
     if (options?.unref) timeout.unref?.()
   }
-  // Node warns of a negative delay.
+  // Clamp the delay, because Node warns about a negative one.
   arm(Math.max(0, delayMs))
   return {
     stop() {
-      // Node has a list of timers for each delay. Without `unref` it would drop that list, and build it anew for each request.
+      // An optimisation: Node keeps one timer list for each delay. Clearing the last ref'd timer deletes the list,
+      // which would then be rebuilt for every request. `unref` avoids that.
       if (delayMs <= SHORT_TIMER_MS) timeout.unref?.()
       clearTimeout(timeout)
     },
@@ -133,7 +158,10 @@ export function sleep(clock: Clock, ms: number, { signal, ...options }: SleepOpt
   })
 }
 
-/** As `sleep`, but also resolves after `ms` of real time under fake timers that a test never advances. */
+/**
+ * Like `sleep`, but if a test has installed fake timers and never advances them, it still resolves after `ms` of real
+ * time.
+ */
 export function sleepDespiteFakeTimers(clock: Clock, ms: number): Promise<void> {
   if (clock !== REAL_CLOCK) return sleep(clock, ms)
   return waitAtMost(clock, ms, new Promise((resolve) => setRealTimeout(resolve, ms)))
@@ -151,12 +179,15 @@ export function every(clock: Clock, ms: number, work: () => void, given?: TimerO
   return { stop: () => timer.stop() }
 }
 
-/** The delay before a poll that nearly never finds news. A test may play weeks of virtual time, so there the delay grows with the wait. */
+/**
+ * Returns the interval for a fallback poll that rarely finds anything. In real time, that is `pollMs`. In virtual time,
+ * it grows with `waitedMs`, so that a test which simulates weeks does not run millions of polls.
+ */
 export function rarePollMs(clock: Clock, pollMs: number, waitedMs: number): number {
   return clock === REAL_CLOCK ? pollMs : Math.max(pollMs, waitedMs * VIRTUAL_POLL_SHARE)
 }
 
-/** Resolves when the promise has settled, or when the time is up. */
+/** Waits until the promise settles, but for at most `ms`. Never rejects. */
 export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unknown>): Promise<void> {
   let timer: Timer | undefined
   const timeIsUp = new Promise<void>((resolve) => {
@@ -166,7 +197,10 @@ export async function waitAtMost(clock: Clock, ms: number, promise: Promise<unkn
   timer?.stop()
 }
 
-/** One timer for many instants. It fires at the earliest of them. */
+/**
+ * A reusable timer that fires at the earliest time that it has been set to. `setTo` with a later time has no effect
+ * while an earlier one is pending.
+ */
 export class Alarm {
   readonly clock: Clock
   readonly onTime: () => void
@@ -174,7 +208,10 @@ export class Alarm {
   #timer: Timer | undefined
   #firesAt = Number.POSITIVE_INFINITY
   #isResting = false
-  /** A test may install or remove fake timers while the alarm rests. */
+  /**
+   * The `setTimeout` function that created the timer. If a test installs or removes fake timers during `rest()`, the
+   * timer cannot be reused.
+   */
   #setBy: unknown
 
   constructor(clock: Clock, onTime: () => void, options?: TimerOptions) {
@@ -206,8 +243,8 @@ export class Alarm {
   }
 
   /**
-   * As `stop`, for an alarm that each request sets. A real timer runs on, without effect and without keeping the process alive.
-   * The next `setTo` takes that timer over, so the alarm may then fire too early.
+   * A cheaper `stop()`, for an alarm that is set on every request. The native timer keeps running, but has no effect,
+   * and does not keep the process alive. The next `setTo` reuses that timer, so the alarm may then fire too early.
    */
   rest(): void {
     if (!this.#timer?.keepAlive) return this.stop()

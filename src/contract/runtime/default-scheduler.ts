@@ -1,11 +1,13 @@
 /**
- * The scheduler of memory backends and flows that name none. As the timers of RxJS, it is virtual while a marble test plays.
+ * Holds the scheduler that memory backends, broker sources and flows use if they are given none.
+ * `testing/virtual-time.ts` sets it while a marble test runs, so that the code under test switches to virtual time, as
+ * RxJS's own timers do.
  */
 import type { SchedulerLike } from 'rxjs'
 
 let current: SchedulerLike | undefined
 
-/** Returns `undefined` for real time. */
+/** Returns the virtual-time scheduler of the running marble test, or `undefined` for real time. */
 export function defaultScheduler(): SchedulerLike | undefined {
   return current
 }

@@ -1,5 +1,6 @@
 /**
- * Makes one call of the calls that the members of a batch make together.
+ * Combines calls that are made in the same tick into one batched call, like DataLoader. The engine and the PostgreSQL
+ * backend use it, so that the messages of a batch share one request when each makes the same call, such as `ackWithin`.
  */
 
 interface Gathered<I, O> {
@@ -8,8 +9,10 @@ interface Gathered<I, O> {
 }
 
 /**
- * Returns a function that takes one item, and fulfils with its answer. `send` gets the items of one key a microtask after the first,
- * and answers each in their order. If `send` rejects, so do the calls of all its items.
+ * Returns a function that takes a key and one item, and resolves to that item's result.
+ *
+ * One microtask after the first item of a key, `send` is called with all items collected for that key. It must return
+ * their results in the same order. If it rejects, the calls for all its items reject.
  */
 export function gathering<K, I, O>(
   send: (key: K, items: readonly I[]) => Promise<readonly O[]>,

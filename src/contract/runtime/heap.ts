@@ -1,8 +1,9 @@
 /**
- * Reads how large the heap of this process may grow.
+ * Reads the maximum heap size of this process. The memory backend uses it to limit how many outcomes it keeps, and
+ * splits use it to detect a nearly full heap.
  */
 
-/** Loaded at the first use, because the module adds milliseconds to the start of each process. */
+/** Loads `node:v8` on first use, because importing it would add milliseconds to the start of every process. */
 export const v8 = (): typeof import('node:v8') => process.getBuiltinModule('node:v8')
 
 let known: number | undefined
@@ -12,7 +13,10 @@ export function maxHeapBytes(): number {
   return known
 }
 
-/** V8's own figure includes the young generation, which keeps no value for long, and which may be as large as a small heap. */
+/**
+ * Prefers the configured size of the old generation to V8's `heap_size_limit`. That limit includes the young
+ * generation, which holds no long-lived data, and can be as large as all the rest of a small heap.
+ */
 function readMaxHeapBytes(): number {
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ')
   const flag = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]

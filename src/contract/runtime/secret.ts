@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 
-/** Makes 96 random bits, as 16 characters of base64url. */
+/** Returns an unguessable string for tokens and ids: 96 random bits, as 16 characters of base64url. */
 export function newSecret(): string {
   return randomBytes(12).toString('base64url')
 }

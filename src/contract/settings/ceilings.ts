@@ -1,5 +1,7 @@
 /**
- * The limits that no option changes. They hold for new values only, so stored ones still open.
+ * Fixed size limits that no option can change, such as the maximum size of headers. The engine and the stores check
+ * them when a value is written. They are not checked on reads, so larger values that are already stored remain
+ * readable.
  */
 import type { NewMessage } from '../driver/driver.ts'
 import { LimitError } from '../errors/errors.ts'
@@ -21,7 +23,8 @@ export const CEILINGS = {
    */
   maxResultBytes: 16 * 1024 * 1024,
   /**
-   * The number of groups of one topic. A publish stores a copy in each, in one atomic operation. One more causes a `LimitError`.
+   * The number of groups of one topic, because a publish stores a copy in each group atomically. Creating one more
+   * causes a `LimitError`.
    * @limit A queue
    */
   maxGroups: 10_000,
@@ -41,5 +44,8 @@ export function sizeOf({ bytes, headers }: Pick<NewMessage, 'bytes' | 'headers'>
   return size
 }
 
-/** The keys that one claim skips. The store steps over each of them in every claim, so a longer list would slow the other keys down. */
+/**
+ * The maximum length of `ClaimRequest.skipKeys`. The store has to step over each of these keys in every claim, so a
+ * longer list would slow down the other keys.
+ */
 export const MAX_SKIP_KEYS = 256

@@ -1,17 +1,22 @@
 /**
- * How a message ends when its time to live is over. A `ttlMs` drops only a message that no handler has tried.
+ * Converts a queue's `whenExpired` option to the value that is stored with each message. That value tells the store
+ * whether to drop or dead-letter the message when its time to live has passed.
  */
 
 /**
- * `QueueOptions.whenExpired` as a message keeps it.
+ * The stored form of `QueueOptions.whenExpired`.
  *
- * - `'drop'`: the default. A message that waits out an outage or a `RetryAfter` becomes a dead letter, and one that no handler has tried is dropped.
- * - `'always-drop'`: the producer has named `'drop'`, so both are dropped.
- * - `'dead-letter'`: both become dead letters.
+ * - `'drop'`: the default. A message that no handler has tried is dropped. A message that waits out an outage or a
+ *   `RetryAfter` becomes a dead letter.
+ * - `'always-drop'`: the producer has explicitly passed `'drop'`, so both kinds of message are dropped.
+ * - `'dead-letter'`: both kinds of message become dead letters.
  */
 export type WhenExpired = 'drop' | 'always-drop' | 'dead-letter'
 
-/** Each release has stored `'drop'` for the default. Earlier releases take `'always-drop'` for that too. */
+/**
+ * Maps the option to its stored form. All releases store the default as `'drop'`, so an explicit `'drop'` needs a
+ * different value. Earlier releases treat `'always-drop'` as the default.
+ */
 export function storedExpiryOf(option: 'drop' | 'dead-letter' | undefined): WhenExpired {
   return option === 'drop' ? 'always-drop' : (option ?? 'drop')
 }

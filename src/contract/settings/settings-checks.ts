@@ -1,5 +1,6 @@
 /**
- * What the settings of a queue mean, and whether a backend can keep them. The engine and the backends share these checks.
+ * Predicates on a queue's settings, and checks that a backend supports them. The engine and the backends share these
+ * functions, so that they interpret the settings alike and throw the same errors.
  */
 
 import type { DriverFeatures } from '../driver/features.ts'
@@ -7,14 +8,14 @@ import { InvalidOptionError, UnsupportedError } from '../errors/errors.ts'
 import { isGroup } from '../reserved/names.ts'
 import type { HistoryLimits, Retention, SharedSettings } from './settings.ts'
 
-/** The settings that decide on the order of delivery, as they are stored or as options give them. */
+/** The settings that determine the delivery order. The type accepts both stored settings and user options. */
 interface OrderSettings {
   readonly ageing?: object | null | undefined
   readonly perKey?: { readonly maxLength?: number | null } | null | undefined
   readonly rate?: { readonly perKey?: boolean } | null | undefined
 }
 
-/** Whether the messages of each key form a key queue of their own. */
+/** Whether the store keeps a separate sub-queue for each key, and serves the keys round-robin. */
 export function hasKeyQueues({ perKey, rate }: OrderSettings): boolean {
   return Boolean(perKey || rate?.perKey)
 }
@@ -25,8 +26,8 @@ export function hasKeyAgeing(settings: OrderSettings): boolean {
 }
 
 /**
- * The way out for a queue that is too long for a change of its order. While the constructor passes the new setting, its
- * workers reject too, and so cannot drain the queue.
+ * Returns the advice for a queue that is too long to change a setting that reorders its messages. The option must first
+ * be removed from the constructor, because while it is there, the workers reject too, and cannot drain the queue.
  */
 export function drainFirst(setting: string): string {
   return (
@@ -40,7 +41,10 @@ export function hasClaimLimits({ perKey, rate, limits }: SharedSettings): boolea
   return Boolean(perKey || rate || limits.maxClaimed)
 }
 
-/** The settings that bound what a queue keeps of ended messages, as they are stored or as options give them. */
+/**
+ * The settings that limit how much a queue keeps of finished messages. The type accepts both stored settings and user
+ * options.
+ */
 interface KeptSettings {
   readonly retention?: Partial<Retention> | undefined
   readonly history?: Partial<HistoryLimits> | null | undefined
@@ -55,12 +59,12 @@ function hasStorageLimits({ retention, history }: KeptSettings): boolean {
   return limitsDeadLetters(retention) || Boolean(history?.maxBytes)
 }
 
-/** Throws if an ephemeral queue gets a retention or a history. */
+/** Throws if an ephemeral queue is given a `retention` or `history` option, which it cannot have. */
 export function checkRetention(field: string, retention: unknown, ephemeral: unknown): void {
   if (retention && ephemeral) throw new InvalidOptionError(field, retention, 'left out in an ephemeral queue')
 }
 
-/** The error for a pause of one key in a queue without key queues. */
+/** Builds the error for pausing a single key of a queue that has neither `perKey` nor a per-key `rate`. */
 export function keyWithoutKeyQueue(key: string): InvalidOptionError {
   return new InvalidOptionError('key', key, 'left out in a queue without `perKey`')
 }
@@ -70,13 +74,16 @@ interface NamedBackend {
   readonly features: DriverFeatures
 }
 
-/** A deleted dead letter leaves no trace. So `get` would find an earlier message of its id in the history, and call the job done. */
+/**
+ * Rejects `retention.maxDead: 0` together with a history. Each dead letter would be deleted without a trace, so `get`
+ * could find an earlier message with the same id in the history, and report the job as done.
+ */
 export function checkTraceOfDeaths({ retention, history }: KeptSettings): void {
   if (history && retention?.maxDead === 0)
     throw new InvalidOptionError('retention.maxDead', 0, 'at least 1 in a queue with a history')
 }
 
-/** Throws if the backend cannot keep these settings. */
+/** Throws if the backend does not support these settings. */
 export function checkSupport(
   backend: NamedBackend,
   settings: Partial<OrderSettings> &
@@ -98,7 +105,10 @@ export function checkSupport(
   }
 }
 
-/** `option` is what the user has written, if the feature has another name. */
+/**
+ * Throws `UnsupportedError` if the backend lacks the feature. `option` is the name to show in the error, if users know
+ * the feature by another name.
+ */
 export function requireFeature(
   { name, features }: NamedBackend,
   feature: keyof DriverFeatures,
@@ -107,7 +117,10 @@ export function requireFeature(
   if (!features[feature]) throw new UnsupportedError(name, feature, `the ${name} backend does not support ${option}`)
 }
 
-/** Whether the store may delete a queue that a process still has open: an ephemeral one, or a group. */
+/**
+ * Whether the store may delete this queue while a process still has it open. That applies to an ephemeral queue and to
+ * a topic's group.
+ */
 export function isTransient(queue: string, settings: { readonly ephemeral?: unknown } | undefined): boolean {
   return Boolean(settings?.ephemeral) || isGroup(queue)
 }

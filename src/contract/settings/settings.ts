@@ -1,35 +1,52 @@
 /**
- * The settings that are stored with a queue, and that all its processes share.
+ * The types and default values of a queue's shared settings, such as `maxDeliveries` and `limits`. The store keeps them
+ * with the queue, so they apply to all processes. The engine, the backends and the tools all take their defaults from
+ * here.
  */
 
 export interface SharedSettings {
   readonly codec: string
   readonly maxDeliveries: number
-  /** No process has given `maxDeliveries`, so a message that something waits for gets fewer attempts. `withDefaults` sets this. It is not stored. */
+  /**
+   * Set if no process has configured `maxDeliveries`, in which case some messages get fewer attempts (see
+   * `QueueOptions.maxDeliveries`). `withDefaults` computes this flag, and it is not stored.
+   */
   readonly hasDefaultMaxDeliveries?: boolean
   /** `null` means strict priority without ageing. */
   readonly ageing: Ageing | null
   readonly limits: Required<Limits>
   readonly retention: Retention
-  /** `null`: keys do not take turns. */
+  /** The per-key settings, or `null` if keys are not served round-robin. */
   readonly perKey: PerKey | null
-  /** `null`: messages start as fast as they are claimed. */
+  /** The rate limit, or `null` if there is none. */
   readonly rate: Rate | null
-  /** `null`: the queue stays. Only a new queue can become ephemeral. */
+  /** `null` for a permanent queue. Only a new queue can be made ephemeral. */
   readonly ephemeral: Ephemeral | null
-  /** Absent or `null`: a finished message leaves only its outcome. */
+  /** The limits of the history. If absent or `null`, only the outcome of a finished message is kept. */
   readonly history?: HistoryLimits | null
-  /** The settings that `queue.configure()` has changed, by their names. A store keeps this as it keeps a setting. */
+  /**
+   * Records which settings `queue.configure()` has changed, by setting name. A store saves this field like any other
+   * setting.
+   */
   readonly overrides?: Readonly<Record<string, Override>> | null
 }
 
-/** Lets a setting of `queue.configure()` outlast the start of a process whose options have not changed. */
+/**
+ * Records a change by `queue.configure()`, so that restarting a process with unchanged `QueueOptions` does not revert
+ * it.
+ */
 export interface Override {
-  /** The setting as the options of the processes have made it. */
+  /** The value that the processes' `QueueOptions` declare for this setting. */
   readonly declared: unknown
-  /** The setting as it was stored. If the store has another value, an earlier release has changed that, and the override is void. */
+  /**
+   * The value that `configure()` has stored. If the store now has a different value, an earlier release has changed the
+   * setting, and this record no longer applies.
+   */
   readonly configured?: unknown
-  /** The fields to which the options of a process have given their default. An entry without `configured` only keeps this list. */
+  /**
+   * The fields that a process's `QueueOptions` have explicitly set to their default values. A record without
+   * `configured` exists only to keep this list.
+   */
   readonly named?: readonly string[]
 }
 
@@ -52,30 +69,54 @@ export interface Ephemeral {
   readonly idleMs: number
 }
 
-/** Lets old messages overtake urgent ones: `stepMs` of waiting is worth one step of priority. */
+/**
+ * Raises the priority of messages as they wait: each `stepMs` of waiting is worth one priority level. See
+ * `QueueOptions.ageing`.
+ */
 export interface Ageing {
   readonly stepMs: number
-  /** Messages with a higher number never age. They come after all others, in strict order. Default 65,535. */
+  /**
+   * Messages whose priority number is above this value never age. They come after all others, in strict priority order.
+   * Default 65,535.
+   */
   readonly cap: number
 }
 
-/** Lets the keys take turns, and limits how many messages of one key are stored, and processed at once. */
+/**
+ * The `perKey` setting, which serves keys round-robin, and limits how many messages of one key are stored or processed
+ * at once.
+ */
 export interface PerKey {
-  /** The most messages of one key that are claimed at once. `null` means no limit. */
+  /** The maximum number of messages of one key that are claimed at once. `null` means no limit. */
   readonly concurrency: number | null
-  /** `'wait'`: a message that waits for its retry keeps its position, and blocks a key with one place. `'pass'`: it lets others of its key continue. */
+  /**
+   * What a failed message does to its key while it waits for its retry. With `'wait'`, it keeps its position, and
+   * blocks a key whose `concurrency` is 1. With `'pass'`, later messages of the key continue.
+   */
   readonly whenFailed: 'wait' | 'pass'
-  /** The most messages of one key that are ready, delayed or claimed. Absent or `null` means no limit. */
+  /** The maximum number of ready, delayed and claimed messages of one key. Absent or `null` means no limit. */
   readonly maxLength?: number | null
 }
 
-/** The limits of one key. Each overrides a limit that applies to all other keys, and has no effect while that limit is not set. */
+/**
+ * The limits of one key, for `queue.setKeyLimits()`. Each overrides a per-key limit of the queue, and has no effect
+ * while the queue does not have that limit.
+ */
 export interface KeyLimits {
-  /** Replaces `perKey.concurrency`. Only a queue whose own `perKey.concurrency` is 1 keeps the order of a key through an outage. */
+  /**
+   * Overrides `perKey.concurrency`. A value of 1 keeps the key's messages in order through an outage only if the
+   * queue's own `perKey.concurrency` is also 1.
+   */
   readonly concurrency?: number
-  /** Replaces the `limit` of a `rate` with `perKey`. The `perMs` of the queue stays. 10,000 at most, or 1,000 on etcd. */
+  /**
+   * Overrides the `limit` of the queue's per-key `rate`, and keeps its `perMs`. The maximum is 10,000, or 1,000 on
+   * etcd.
+   */
   readonly rate?: { readonly limit: number }
-  /** For example, `{ api: 100 }` replaces the `limit` of `rateLimit({ name: 'api', by, limitsFrom: queue })`. */
+  /**
+   * Overrides the limits of `rateLimit` operators, by their names. For example, `{ api: 100 }` replaces the `limit` of
+   * `rateLimit({ name: 'api', by, limitsFrom: queue })`.
+   */
   readonly rateLimits?: Readonly<Record<string, number>>
 }
 
@@ -89,46 +130,58 @@ export interface KeyLimitsEntry {
 export interface Rate {
   readonly limit: number
   readonly perMs: number
-  /** Whether each key has this rate for itself. Otherwise the whole queue has it. */
+  /** Whether the rate applies to each key separately, instead of to the whole queue. */
   readonly perKey: boolean
 }
 
 /** How much a queue may hold, and how many of its messages may be claimed at once. `null` means no limit. */
 export interface Limits {
-  /** The most messages that are ready, delayed or claimed. Dead letters do not count. */
+  /** The maximum number of ready, delayed and claimed messages. Dead letters do not count. */
   readonly maxLength: number | null
-  /** The most bytes that the payloads and headers of these messages have together. */
+  /** The maximum total size of the payloads and headers of all ready, delayed and claimed messages. */
   readonly maxBytes: number | null
   readonly maxPayloadBytes: number
   /**
-   * What happens to a new message at a limit: it is refused, or the messages that have been ready for longest are deleted to make room.
-   * A message that returns from a delay or a retry counts from its return, so it may outlast a newer message.
-   * `'dropOldest'` deletes no delayed or claimed message. If those leave no room, as in an outage with many workers, an enqueue still rejects
-   * with a `QueueFullError`. So does a batch that alone exceeds a limit, and under `perKey.maxLength` a key without ready messages to drop.
+   * What happens when a new message does not fit. `'reject'` rejects the enqueue with a `QueueFullError`.
+   * `'dropOldest'` deletes the messages that have been ready the longest. A message that returns from a delay or a
+   * retry counts from its return, so it may outlast a newer message.
+   *
+   * `'dropOldest'` never deletes a delayed or claimed message. So an enqueue still rejects with a `QueueFullError` if:
+   *
+   * - delayed and claimed messages fill the queue, as in an outage with many workers;
+   * - the batch alone exceeds a limit;
+   * - the key is at `perKey.maxLength`, and has no ready message to drop.
    */
   readonly whenFull: 'reject' | 'dropOldest'
-  /** The most messages that are claimed at once, by all consumers together. Stored settings always have it. */
+  /**
+   * The maximum number of messages that are claimed at once, across all consumers. It is always present in stored
+   * settings.
+   */
   readonly maxClaimed?: number | null
 }
 
 /**
- * How long a queue keeps the outcomes of its messages, and its dead letters. During that time, a new message with one of their ids is a
- * duplicate.
+ * How long a queue keeps the outcomes of finished messages, and its dead letters. While it keeps either, a new message
+ * with the same id is a duplicate.
  *
- * A dead letter past `deadMs` or `maxDead` is deleted for good, as by `deadLetters.purge`, and counts in `trimmedTotal` of `stats()`.
- * A waiting worker deletes the old ones too, on PostgreSQL within a minute.
+ * A dead letter that exceeds `deadMs` or `maxDead` is deleted permanently, as by `deadLetters.purge`, and counts in the
+ * `trimmedTotal` of `stats()`. An idle worker also deletes old dead letters, on PostgreSQL within a minute.
  */
 export interface Retention {
   /** How long an outcome is kept, in milliseconds. */
   readonly outcomesMs: number
   /**
-   * How many outcomes are kept. The oldest is forgotten first. Their results may take 200 MB in all, or 1 kB for each of these
-   * outcomes if that is more. So a large result counts as several outcomes.
+   * How many outcomes are kept. The oldest is forgotten first. Default 200,000.
    *
-   * The default of 200,000 yields to a small store, and any other number holds. The store is the Redis server, or in memory a third of the
-   * heap. While less than a quarter of it is free, the outcomes of a queue may take only a quarter of the free room. But a queue keeps
-   * 1,000 outcomes in memory, and 200 kB of them on Redis. Where Redis evicts keys, a queue keeps an eighth of the server.
-   * An outcome takes about 500 bytes in memory, and 150 on Redis, without its result.
+   * Their results may take 200 MB in total, or `maxOutcomes` × 1 kB if that is more. So a large result counts as
+   * several outcomes. Without its result, an outcome takes about 500 bytes in memory, and 150 on Redis.
+   *
+   * The default, unlike any other number, is lowered when the store is short of memory. The store's capacity is that of
+   * the Redis server, or a third of the heap for the memory backend:
+   *
+   * - While less than a quarter of the capacity is free, a queue's outcomes may take only a quarter of the free space.
+   * - A queue still keeps at least 1,000 outcomes in memory, or 200 kB of them on Redis.
+   * - If Redis evicts keys, a queue keeps outcomes of up to an eighth of the server's memory.
    */
   readonly maxOutcomes: number
   /** How long a dead letter is kept after it was dead-lettered, in milliseconds. Default, or `null`: until you requeue or purge it. */
@@ -149,12 +202,16 @@ export const MAX_PRIORITY = 65_535
 
 export type SettingName = Exclude<keyof SharedSettings, 'hasDefaultMaxDeliveries' | 'overrides'>
 
-/** A setting as the table has it. A group names each of its fields, also an optional one. */
+/**
+ * The type of one entry of `SETTINGS`. For a setting that is an object, it requires every field, including optional
+ * ones.
+ */
 type Defaults<S> = S extends object ? { readonly [F in keyof Required<S>]: S[F] | undefined } : S
 
 /**
- * Each setting with its default. A group has the defaults that its fields get when it is turned on. A field that is
- * `undefined` here is stored only when a process gives it. The compiler names each setting and each field that the table lacks.
+ * The default value of each setting. For a setting that is an object, such as `perKey`, these are the defaults of its
+ * fields once it is turned on. A field that is `undefined` here is stored only if a process sets it. The compiler
+ * reports any setting or field that is missing from this table.
  */
 export const SETTINGS = {
   codec: 'json',
@@ -170,7 +227,7 @@ export const SETTINGS = {
 
 export const SETTING_NAMES = Object.keys(SETTINGS) as readonly SettingName[]
 
-/** The settings of a queue for which no process has given any. */
+/** The settings of a queue for which no process has set any. */
 export const DEFAULT_SETTINGS: SharedSettings = {
   codec: SETTINGS.codec,
   maxDeliveries: SETTINGS.maxDeliveries,

@@ -1,13 +1,17 @@
 /**
- * Removes the parts of errors that may quote a payload, for `hidePayloads`.
+ * Removes the parts of error messages that may quote a payload. The HTTP server and the dashboard apply it under the
+ * `hidePayloads` option.
  *
- * The store keeps an error as plain text, which a worker of any release may have written. Causes and failed steps put one error
- * into another. So this goes by words: those of `DecodeError` and `SchemaError`, and the names of all other errors that
- * are not known to be harmless. A new class is thus hidden until it is listed here.
+ * The store keeps errors as plain text, which any release may have written, and one error may be nested in another. So
+ * this file searches the text: for the wording of `DecodeError` and `SchemaError`, and for the names of all other
+ * Millrace errors that are not listed as harmless. A new error class is therefore hidden by default.
  */
 import * as errors from '../errors/errors.ts'
 
-/** These errors name only queues, ids, keys, settings and limits, or say what the store has answered. */
+/**
+ * The errors whose messages never quote a payload. They contain only queue names, ids, keys, settings, limits, or the
+ * store's response.
+ */
 const HARMLESS: ReadonlySet<string> = new Set([
   'BackendError',
   'BackendUnavailableError',
@@ -29,25 +33,37 @@ const HARMLESS: ReadonlySet<string> = new Set([
   'UnsupportedError',
 ] satisfies (keyof typeof errors)[])
 
-/** The text of these errors shows up to these words. */
+/** For these errors, the text is shown up to and including the given words, and the rest is hidden. */
 const BY_WORDS = { DecodeError: 'cannot be decoded', SchemaError: 'does not fit the schema' }
 
 const BY_NAME = [...Object.keys(errors), 'SyntaxError'].filter(
   (name) => name.endsWith('Error') && !HARMLESS.has(name) && !(name in BY_WORDS),
 )
 
-/** A bundler may number a class, and `groupOf` makes a `#` of that. */
+/**
+ * Matches from the point where a quote may begin to the end of the text. It allows digits or `#` after a class name,
+ * because a bundler may append a number, which `groupOf` replaces with `#`.
+ */
 const QUOTE = new RegExp(`(${Object.values(BY_WORDS).join('|')}|(?:${BY_NAME.join('|')})[\\d#]*): .*`, 's')
 
-/** Users choose the names inside these fields. So a name such as `key` says nothing about its value there. */
+/**
+ * Fields whose nested property names are chosen by users. Inside them, a property named `id` or `key` gets no exemption
+ * from hiding.
+ */
 const NAMED_BY_USERS = new Set(['undoReasons', 'headers'])
 
-/** Code that shortens an error must keep such a text whole. Otherwise the causes behind it would show. */
+/**
+ * Whether the text contains the start of a quote. Code that shortens an error must keep such a text whole. Otherwise
+ * the causes that follow it would no longer be hidden.
+ */
 export function beginsQuote(text: string): boolean {
   return QUOTE.test(text)
 }
 
-/** Copies a text, or an answer that holds no `Encoded`. Each text ends where a quote may begin. Ids and keys stay whole. */
+/**
+ * Returns a deep copy of a string or a response object, in which each string is cut off where a quote may begin. Fields
+ * named `id` and `key` are unchanged. The value must not contain an `Encoded`.
+ */
 export function withoutQuotes<T>(value: T): T {
   return copy(value, false) as T
 }

@@ -1,6 +1,7 @@
 /**
- * Decides what a log shows of our objects. The fields of a delivery lead to the whole engine: `JSON.stringify` would throw at a cycle,
- * and a logger would print the token of the claim.
+ * Controls what `console.log` and `JSON.stringify` show of Millrace's objects, such as a delivery. The engine and the
+ * backends apply these helpers to their classes. A delivery references the whole engine, so without them
+ * `JSON.stringify` would throw at a cycle, and a logger would print the secret token of the claim.
  */
 import { errorAsJson } from '../errors/error-base.ts'
 
@@ -8,10 +9,15 @@ const INSPECT = Symbol.for('nodejs.util.inspect.custom')
 
 type Inspect = (value: unknown, options: object) => string
 
-/** The objects that `inspect` is printing now. A payload may refer back to its delivery. */
+/**
+ * The objects that are currently being inspected. This detects a cycle, such as a payload that refers back to its
+ * delivery.
+ */
 const printing = new Set<object>()
 
-/** Lets `JSON.stringify` and `console.log` show only these fields of each instance. */
+/**
+ * Makes `JSON.stringify` and `console.log` show only the fields that `fieldsOf` returns, for all instances of a class.
+ */
 export function printAs<T extends object>(
   { prototype }: { readonly prototype: T },
   title: string,
@@ -33,17 +39,21 @@ export function printAs<T extends object>(
 }
 
 /**
- * Hides the instances of an inner class that a public object has as a field. `log.info(delivery)` of pino and `{ ...delivery }` read the
- * fields one by one, and so bypass `printAs`.
+ * Hides the instances of an internal class from `JSON.stringify` and `console.log`. Use it for a class that a public
+ * object has as a field. pino's `log.info(delivery)` and `{ ...delivery }` read the fields one by one, which bypasses
+ * `printAs`.
  */
 export function neverPrint({ prototype }: { readonly prototype: object }): void {
   Object.defineProperties(prototype, { toJSON: asMethod(() => undefined), [INSPECT]: asMethod(() => '[internal]') })
 }
 
-/** Gives the JSON of a failure or an event the text of its `error`. An error has no `message` in JSON, and may contain itself. */
+/**
+ * Gives a failure or an event a `toJSON` method that serialises its `error` properly. By default, JSON omits an error's
+ * `message`, and throws if the error refers to itself.
+ */
 export function printingError<E>(event: E): E {
   const { error } = event as { readonly error?: unknown }
-  // An earlier observer may have frozen the event, and `Object.defineProperty` would then throw.
+  // Use `Reflect.defineProperty`, which does not throw if an earlier subscriber has frozen the event.
   if (Error.isError(error)) Reflect.defineProperty(event as object, 'toJSON', asMethod(eventAsJson))
   return event
 }

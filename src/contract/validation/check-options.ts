@@ -1,5 +1,7 @@
 /**
- * Checks options before any I/O. An unknown option, or a value out of range, throws an `InvalidOptionError`.
+ * A small validation library for arguments and options: `checkOptions`, and rules for basic types such as integers and
+ * durations. Public functions call it before any I/O, so that an unknown option or an invalid value throws an
+ * `InvalidOptionError`. `known-options.ts` combines these rules for each options type.
  */
 
 import { describeValue, InvalidOptionError } from '../errors/errors.ts'
@@ -7,22 +9,32 @@ import { checkCeiling } from '../settings/ceilings.ts'
 import { safeValue } from '../text/safe-text.ts'
 import { hintFor } from './did-you-mean.ts'
 
-/** Checks one value. Throws an `InvalidOptionError` that names `field` when the value does not fit. `beside` has all options. */
+/**
+ * Validates one value, and throws an `InvalidOptionError` that names `field` if it is invalid. `beside` is the whole
+ * options object, for rules that depend on another option.
+ */
 export type Rule = (value: unknown, field: string, beside?: object) => void
 
-/** One rule for each option of `O`. A table that `satisfies` this cannot miss a new option. */
+/**
+ * A table with one rule for each option of `O`. Check a table with `satisfies Rules<O>`, and the compiler reports any
+ * new option that lacks a rule.
+ */
 export type Rules<O> = Record<keyof O, Rule>
 
-/** `T` itself, if `K` names all its fields. Where code passes them on one by one, the compiler thus names a new field. */
+/**
+ * Evaluates to `T`, but compiles only if `K` lists all of its fields. Use it where code copies fields one by one, so
+ * that the compiler reports a new field.
+ */
 export type AllFields<T extends { [F in Exclude<keyof T, K>]-?: never }, K extends keyof T> = T
 
 type Needs = { readonly required: readonly string[] }
 
 /**
- * Checks an options object. `what` is the name of the object in error messages.
+ * Validates an options object against `rules`. `what` is the object's name in error messages.
  *
- * Returns the options as own fields. Spread the result, because a spread of `given` loses getters of a class and inherited options.
- * A signal in the place of the options counts as `{ signal }`, because abort-controller-x passes signals so.
+ * Returns the options as own properties. Spread the result rather than `given`, because a spread loses class getters
+ * and inherited options. A bare `AbortSignal` is accepted as `{ signal }`, because abort-controller-x passes signals
+ * that way.
  */
 export function checkOptions<O>(given: O, what: string, rules: Readonly<Record<string, Rule>>, needs?: Needs): O {
   if (given === undefined) return needs ? checkOptions({} as O, what, rules, needs) : given
@@ -45,11 +57,14 @@ function optionsOf(signal: AbortSignal, what: string, known: object): object {
   throw new InvalidOptionError(what, signal, 'an object with options', `${what} takes no signal. ${cure}`)
 }
 
-/** Makes own fields of those that `known` has too. Returns a plain object as it is. */
+/**
+ * Returns a copy of `given` in which the inherited properties that `known` names are own properties. A plain object is
+ * returned unchanged.
+ */
 export function withInherited<O>(given: O, known: object): O {
   if (Object.getPrototypeOf(given) === Object.prototype) return given
   const fields = Object.keys(known).map((name) => [name, given[name as keyof O]])
-  // A `null` counts as absent, but it is a valid payload.
+  // Treat `null` as absent, except for `payload`, where it is a valid value.
   const present = fields.filter(([name, value]) => value !== undefined && (value !== null || name === 'payload'))
   return { ...given, ...Object.fromEntries(present) }
 }
@@ -59,12 +74,13 @@ function unknownOption(field: string, value: unknown, hint: string): InvalidOpti
   return new InvalidOptionError(field, value, 'left out', message)
 }
 
-/** An object. Its members are not checked. */
+/** Requires an object that is not an array. Its properties are not checked. */
 export const record: Rule = (value, field) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw new InvalidOptionError(field, value, 'an object')
   if (Object.getPrototypeOf(value) === Object.prototype || Object.keys(value).length > 0) return
-  // These objects have no fields, so they would count as `{}`.
+  // Reject a promise, a `Date` or a non-empty collection. They have no own properties, so they would silently act as
+  // `{}`.
   if ('then' in value) throw new InvalidOptionError(field, value, 'an object (a promise must be awaited first)')
   if ('getTime' in value) throw new InvalidOptionError(field, value, 'an object with named fields')
   if (Symbol.iterator in value && !(value as Iterable<unknown>)[Symbol.iterator]().next().done)
@@ -83,7 +99,7 @@ export function integer(minimum: number, maximum = Number.MAX_SAFE_INTEGER): Rul
   }
 }
 
-/** A duration in milliseconds, which may have a fraction. */
+/** Requires a duration of at least `minimumMs` milliseconds. Fractions are allowed. */
 export function duration(minimumMs: number): Rule {
   return (value, field) => {
     if (typeof value !== 'number' || !Number.isFinite(value) || value < minimumMs) {
@@ -92,11 +108,12 @@ export function duration(minimumMs: number): Rule {
   }
 }
 
-/** Milliseconds from now. A negative number means an instant that has passed. */
+/** Requires a delay in milliseconds. A negative number is allowed, and means a time that has already passed. */
 export const delay: Rule = (value, field) => {
   if (typeof value !== 'number' || !Number.isFinite(value))
     throw new InvalidOptionError(field, value, 'a finite number of milliseconds')
-  // From 54 to 95 years. A round number that stands for "never" lies outside.
+  // A delay of 54 to 95 years is almost certainly an epoch timestamp. The round numbers that people use for "never" are
+  // outside this range.
   if (value >= Date.UTC(2024, 0) && value < Date.UTC(2065, 0))
     throw new InvalidOptionError(
       field,
@@ -120,7 +137,7 @@ export const boolean: Rule = (value, field) => {
 /** The length of an id, a key or a queue name. A longer one causes an `InvalidOptionError`. @limit A message */
 export const MAX_NAME_BYTES = 512
 
-/** The name of a queue, a message or a consumer. */
+/** Requires a valid queue name, message id, key or consumer name. */
 export const name: Rule = (value, field) => {
   if (typeof value !== 'string' || value === '' || Buffer.byteLength(value) > MAX_NAME_BYTES || !wellFormed(value)) {
     throw new InvalidOptionError(field, value, `a non-empty well-formed string of at most ${MAX_NAME_BYTES} bytes`)
@@ -139,7 +156,7 @@ export const callable: Rule = (value, field) => {
   if (typeof value !== 'function') throw new InvalidOptionError(field, value, 'a function')
 }
 
-/** An abort signal of any realm or polyfill. */
+/** Requires an `AbortSignal`. It uses duck typing, so signals from another realm or a polyfill pass. */
 export const abortSignal: Rule = (value, field) => {
   const candidate = value as { aborted?: unknown; addEventListener?: unknown } | null
   if (
@@ -151,7 +168,7 @@ export const abortSignal: Rule = (value, field) => {
   }
 }
 
-/** An object that has these methods. */
+/** Requires an object with these methods. `kind` describes the expected value in the error. */
 export function has(kind: string, ...methods: readonly string[]): Rule {
   return (value, field) => {
     const candidate = value as Record<string, unknown> | null
@@ -163,7 +180,10 @@ export function has(kind: string, ...methods: readonly string[]): Rule {
   }
 }
 
-/** An Observable, which errors call `kind`. They name the cure for a queue, a signal, and RxJS's `pipe`. */
+/**
+ * Requires an Observable, which the error describes as `kind`. The error adds specific advice if the value is a queue,
+ * a signal, or the function that RxJS's `pipe` returns.
+ */
 export function subscribable(kind: string): Rule {
   return (value, field) => {
     const { subscribe, source } = Object(value)
@@ -177,7 +197,7 @@ export function subscribable(kind: string): Rule {
   }
 }
 
-/** A record of strings. */
+/** Requires an object whose values are all strings, within the size limit for headers. */
 export const headers: Rule = (value, field) => {
   record(value, field)
   const inherited = inheritedTextOf(value as Record<string, unknown>)
@@ -191,16 +211,16 @@ export const headers: Rule = (value, field) => {
   checkCeiling('maxHeaderBytes', bytes)
 }
 
-/** The name of a string that a spread would lose. */
+/** Returns the name of an inherited string property, if there is one. A spread would silently lose it. */
 function inheritedTextOf(value: Record<string, unknown>, from = Object.getPrototypeOf(value)): string | undefined {
   if (from === null || from === Object.prototype) return undefined
   const isLost = (name: string) => !Object.hasOwn(value, name) && typeof value[name] === 'string'
-  // Beside fields of its own, the getters of a class only show those fields.
+  // If the object has own properties, ignore class getters, which are assumed only to expose those properties.
   const names = Object.keys(value).length > 0 ? Object.keys(from) : Object.getOwnPropertyNames(from)
   return names.find(isLost) ?? inheritedTextOf(value, Object.getPrototypeOf(from))
 }
 
-/** Options inside options. */
+/** Builds the rule for a nested options object. */
 export function options(rules: Readonly<Record<string, Rule>>, needs?: Needs): Rule {
   return (value, field) => {
     record(value, field)

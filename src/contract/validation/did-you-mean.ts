@@ -1,8 +1,11 @@
-/** Finds what a user has meant by an option that does not exist. */
+/**
+ * Suggests the right option when a user passes an unknown one, such as a misspelling or a BullMQ name like `jobId`.
+ * `checkOptions` appends the suggestion to its error.
+ */
 
 /**
- * Each row has our names for one idea, the names of other libraries, and where the option belongs. The last is for an object that takes
- * none of our names.
+ * Related option names. Each row has Millrace's names for one concept, other libraries' names for it, and advice on
+ * where the option belongs. The advice is shown if the options object accepts none of Millrace's names.
  */
 const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] = [
   [
@@ -38,7 +41,7 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
   ['backend', 'connection', 'Give the queue a backend'],
 ]
 
-/** The sentences that follow "there is no option". */
+/** Returns the advice that follows "there is no option …" in the error. `known` lists the valid option names. */
 export function hintFor(name: string, known: readonly string[]): string {
   const isSpeltSo = (other: string): boolean => stemOf(other) === stemOf(name)
   const [ours = '', , place] = KIN.find(([ours, theirs]) => `${ours} ${theirs}`.split(' ').some(isSpeltSo)) ?? []
@@ -48,7 +51,7 @@ export function hintFor(name: string, known: readonly string[]): string {
   return place ? `${place}. ${options}` : options
 }
 
-/** `delay`, `delay_ms` and `delaySeconds` are all spelt as `delayMs`. */
+/** Normalises an option name for comparison, so that `delay`, `delay_ms` and `delaySeconds` all match `delayMs`. */
 function stemOf(name: string): string {
   return name
     .replace(/[-_]/g, '')

@@ -1,5 +1,6 @@
 /**
- * The rules for the options of queues, sources, policies and sinks.
+ * The validation rules for the options of queues, enqueues, sources, handlers, retries and sinks. Public functions pass
+ * these tables to `checkOptions`. When you add an option, add its rule here, or users get "there is no option".
  */
 
 import type { SinkOptions } from '../api/flow.ts'
@@ -47,7 +48,10 @@ type Options = Required<QueueOptions<unknown>>
 
 /** A lease shorter than this could not be renewed in time. */
 const MIN_LEASE_MS = 50
-/** Redis forgets a lost answer after two hours. An enqueue that waited so long could be stored twice. */
+/**
+ * The maximum `waitForStoreMs`. Redis forgets the response to a request after two hours, so an enqueue that was retried
+ * for that long could be stored twice.
+ */
 const MAX_STORE_WAIT_MS = 3_600_000
 const DAY_MS = 86_400_000
 
@@ -143,8 +147,9 @@ const id: Rule = (value, field) => {
 }
 
 /**
- * A purge, a consumer or another setting would destroy the records of schedules and workflows. Earlier versions let a queue have the
- * name of a workflow's tickets or of published reports, so such a queue still opens.
+ * Requires a valid name for `new Queue()`. It rejects the internal queues of schedules and workflows, because a purge,
+ * a consumer or a changed setting would destroy their records. The prefixes `@turns/` and `@flow-reports/` stay
+ * allowed, because earlier versions let users choose such names.
  */
 export const queueName: Rule = (value, field) => {
   name(value, field)
@@ -191,7 +196,7 @@ export const queueRules = {
   middleware,
 } satisfies Rules<Options>
 
-/** The options of a queue or a topic. */
+/** Validates the options of a `Queue` or a `Topic`. */
 export const queueOptions: Rule = (value = {}, field) => {
   if (typeof Object(value).open === 'function') throw new InvalidOptionError(field, value, 'an object: { backend }')
   options(queueRules)(value, field)
@@ -253,7 +258,10 @@ export const groupOptions = {
 
 const entry = { ...enqueueOptions, payload: () => {} } satisfies Rules<Entry<unknown>>
 
-/** Returns the entries as `checkOptions` returns options. */
+/**
+ * Validates the entries of `enqueueAll`, and returns them with inherited options copied to own properties, as
+ * `checkOptions` does.
+ */
 export function entries<E>(value: readonly E[], field: string): E[] {
   if (!Array.isArray(value)) throw new InvalidOptionError(field, value, 'an array')
   return Array.from(value, (item, index) => {
@@ -341,7 +349,7 @@ export const backoffRules = {
   jitter: number(0, 1),
 } satisfies Rules<Backoff>
 
-/** A backoff, or a function that returns the delay. */
+/** Requires backoff options, or a function that returns the delay. */
 export const backoff: Rule = (value, field) => {
   if (typeof value !== 'function') checkOptions(value, field, backoffRules)
 }
@@ -353,7 +361,7 @@ const retryRules = {
   delayMs: (value, field) => void (typeof value === 'function' || duration(0)(value, field)),
 } satisfies Rules<RetryOptions>
 
-/** The option `retry` of a worker, and the argument of `retryLater`. */
+/** Validates a worker's `retry` option, or the argument of `retryLater`. */
 export const retries: Rule = (value, field) => {
   if (typeof value === 'function') return
   const options = checkOptions(value as RetryOptions, field, retryRules)
@@ -367,7 +375,7 @@ export const queue: Rule = has('a Queue', 'enqueue', 'source')
 
 export const deadLetterOptions = { to: queue, when: callable, all: boolean }
 
-/** The options of every sink. */
+/** The rules for the options of `outlastOutages`. */
 export const outageOptions = { when: notAsync, by: notAsync, maxMs: duration(1) } satisfies Rules<OutlastOutagesOptions>
 
 export const sinkOptions = {
@@ -387,7 +395,7 @@ export const sinkOptions = {
   reportEveryMs: duration(1),
 } satisfies Rules<SinkOptions>
 
-/** Options inside options, of which some must be given. */
+/** Builds the rule for a nested options object in which the `required` options must be present. */
 export function withGiven(rules: Readonly<Record<string, Rule>>, ...required: readonly string[]): Rule {
   return options(rules, { required })
 }

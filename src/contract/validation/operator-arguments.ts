@@ -1,5 +1,6 @@
 /**
- * Checks how a program calls an operator: the order of the arguments, and the answers of its functions.
+ * Validates the arguments of operators and sinks, with errors that show the correct call. It also rejects an async
+ * function where an operator needs a synchronous one.
  */
 
 import { isAsyncFunction, isPromise } from 'node:util/types'
@@ -10,8 +11,9 @@ import { callable, type Rule, record } from './check-options.ts'
 const AT_ONCE = 'must be synchronous, and not return a promise. Look the value up in a mapPayload before this operator'
 
 /**
- * Checks the kind of each argument, but not the fields of `options`. An error shows the right `call`, such as `filter(predicate)`,
- * because a wrong kind mostly comes from a wrong order.
+ * Checks that each of `functions` is a function, and that `options` is an object, but not its fields. The error shows
+ * the correct `call`, such as `filter(predicate)`, because a wrong type usually means that the arguments are in the
+ * wrong order.
  */
 export function checkArguments(call: string, functions: Readonly<Record<string, unknown>>, options?: unknown): void {
   const operator = call.slice(0, call.indexOf('('))
@@ -19,7 +21,7 @@ export function checkArguments(call: string, functions: Readonly<Record<string, 
   if (options !== undefined) inCall(call, record)(options, operator)
 }
 
-/** Adds the right `call` to the error of a rule. */
+/** Wraps a rule so that its error message also shows the correct `call`. */
 export function inCall(call: string, rule: Rule): Rule {
   return (value, field) => {
     try {
@@ -30,17 +32,17 @@ export function inCall(call: string, rule: Rule): Rule {
   }
 }
 
-/** A function whose answer the operator cannot wait for. */
+/** Requires a function that is not declared `async`, for a callback whose result the operator cannot await. */
 export const notAsync: Rule = (value, field) => {
   callable(value, field)
   if (isAsyncFunction(value)) throw new InvalidOptionError(field, value, '', `${field} ${AT_ONCE}`)
 }
 
-/** Calls such a function, and throws if it returns a promise all the same. */
+/** Calls a user's function that must be synchronous, and throws a `PipelineError` if it returns a promise. */
 export function callSync<V, A>(field: string, call: (value: V) => A, value: V): A {
   const answer = isolate(() => call(value))
   if (!isPromise(answer)) return answer
-  // Otherwise its rejection would end the process.
+  // Prevent an unhandled rejection, which would crash the process.
   answer.catch(() => {})
   throw new PipelineError(`${field} ${AT_ONCE}`)
 }

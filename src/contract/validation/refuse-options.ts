@@ -1,34 +1,40 @@
 /**
- * Refuses options where a method takes none. Node runs TypeScript unchecked, so `get(id, { db })` would otherwise pass in silence.
+ * Rejects an options argument on methods that take none. Node runs TypeScript without type checks, so a call such as
+ * `get(id, { db })` would otherwise silently ignore its options. `Queue`, `Topic`, workflows and deliveries use these
+ * checks.
  *
- * Such a method has a public signature without the extra parameter, so that the compiler still takes it as a callback. As one, it
- * gets more arguments. So only a plain object counts as options, and never what its caller adds: see `optionsIn`.
+ * Such a method hides the extra parameter from its public signature, so that it can still be passed as a callback, as
+ * in `ids.map(get)`. A callback receives extra arguments, so only a plain object counts as options, and `optionsIn`
+ * filters out what the usual callers add.
  *
- * A method that promises never to throw, such as `delivery.log`, checks nothing.
+ * A method that promises never to throw, such as `delivery.log`, does not check.
  */
 import { checkOptions } from './check-options.ts'
 
-/** The options that a caller may expect of any method. */
+/** The option names that users are likely to try on any method. */
 const USUAL_NAMES: ReadonlySet<string> = new Set(
   'key tenant state signal timeoutMs graceMs drainMs delayMs limit expect reason force db tx trx transaction'.split(
     ' ',
   ),
 )
 
-/** Leaves out what a callback gets after its value: an index from `map`, or `{ signal }` from the helpers of Node's streams. */
+/**
+ * Returns the argument, or `undefined` if it is only the extra argument that a callback receives: an index from `map`,
+ * or `{ signal }` from Node's stream helpers.
+ */
 export function optionsIn<O>(given: O): O | undefined {
   const isOfStream = isPlain(given) && 'signal' in given && Object.keys(given).length === 1
   return isOfStream || typeof given === 'number' ? undefined : given
 }
 
-/** Checks the argument that follows the last parameter of the method `what`. */
+/** Throws if `given`, the argument after the last parameter of the method `what`, is an options object. */
 export function checkNoOptions(given: unknown, what: string): void {
   if (isPlain(given) && optionsIn(given)) checkOptions(given, what, {})
 }
 
 /**
- * Checks an argument that may be any value of a program, as the one that `then` gives to a method without parameters. It counts as
- * options only if each of its fields has the name of one, and no index follows.
+ * Like `checkNoOptions`, for a method without parameters. As a callback of `then` or `map`, it may receive any value.
+ * So `given` counts as options only if all its properties have typical option names, and no `index` follows.
  */
 export function checkNoUsualOptions(given: unknown, what: string, index?: unknown): void {
   if (isPlain(given) && index === undefined && Object.keys(given).every((name) => USUAL_NAMES.has(name)))

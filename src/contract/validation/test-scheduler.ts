@@ -1,4 +1,7 @@
-/** Refuses RxJS's `TestScheduler`, in which no promise settles, so that no flow can emit. */
+/**
+ * Throws a helpful error when a flow runs inside RxJS's `TestScheduler.run()`. That scheduler is synchronous, so no
+ * promise settles in it, and the flow would silently emit nothing. `engine/border/flow.ts` calls this check.
+ */
 import { asyncScheduler } from 'rxjs'
 import { PipelineError } from '../errors/errors.ts'
 import { defaultScheduler } from '../runtime/default-scheduler.ts'

@@ -51,7 +51,7 @@ class Urgent {
 describe.each(Object.entries(DOORS))('%s', (_, door) => {
   it('refuses headers that it would lose', async () => {
     for (const [headers, cause] of [
-      [new Map([['a', 'b']]), 'Object.fromEntries() makes, not an instance of Map'],
+      [new Map([['a', 'b']]), 'Object.fromEntries()), not an instance of Map'],
       [new Headers({ a: 'b' }), 'Object.fromEntries()'],
       [new URLSearchParams('a=b'), 'Object.fromEntries()'],
       [Promise.resolve({ a: 'b' }), 'awaited'],

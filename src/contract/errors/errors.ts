@@ -310,7 +310,7 @@ export class SettlementUnknownError extends MillraceError {
  */
 export type CancelPhase = 'idle' | 'claiming' | 'handling' | 'unfinished'
 
-const UNFINISHED = 'the consumer was shut down early, so messages may remain in the queue. Run it again to continue'
+const UNFINISHED = 'the consumer was shut down early, so its work may be unfinished. Run it again to continue'
 
 /**
  * A consumer was shut down, or a call was aborted. `name` is `'AbortError'`, and `cause` is the `reason` of the signal

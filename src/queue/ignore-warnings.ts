@@ -9,7 +9,7 @@ import { emitWarning } from '../engine/observe/events.ts'
  *
  * A code can have several causes, which the "Warnings" page of the reference lists. To silence only one cause, pass the
  * warning's `kind`, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` selects all causes of that code
- * except `unsettled`.
+ * except `unsettled` and `dropped`.
  *
  * A warning about the whole store goes to the backend's oldest open queue, so pass the same callback to all queues of a
  * backend.

@@ -22,7 +22,7 @@ export interface StopBounds {
  * the end of its scope.
  */
 export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
-  /** What happens to the messages and to the backend, for logs and metrics. */
+  /** A stream of this source's events, such as claims, failures and lost connections, for logs and metrics. */
   readonly events: Observable<SourceEvent>
   /**
    * Permanently shuts down every consumer of this source. Subscriptions complete, and loops end.

@@ -18,7 +18,7 @@ export abstract class MillraceError extends Error {
     this.name = new.target.name
   }
 
-  /** The name, the message and the fields, without the stack. */
+  /** Returns the error's name, message and fields for `JSON.stringify`, without the stack. */
   toJSON(): object {
     return errorAsJson(this)
   }

@@ -191,7 +191,7 @@ export interface ValueAction {
 
 /** Explains the current state of a message or a run. */
 export interface Advice {
-  /** The rest of a sentence that begins with the id: `'is delayed and due in 3 min.'` */
+  /** The explanation, written to follow the id of the message or run. For example: `'is delayed and due in 3 min.'` */
   readonly reason: string
   readonly notes: readonly string[]
   readonly remedy: Remedy

@@ -229,6 +229,6 @@ export function options(rules: Readonly<Record<string, Rule>>, needs?: Needs): R
 }
 
 function wellFormed(text: string): boolean {
-  // A lone surrogate would be stored as a replacement character: two different names could become one.
+  // Reject a lone surrogate. It would be stored as a replacement character, so two different names could collide.
   return !/[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/.test(text)
 }

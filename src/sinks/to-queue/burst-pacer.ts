@@ -16,7 +16,7 @@ import { sizeOf } from '../../contract/settings/ceilings.ts'
 import type { AnyQueue } from '../../engine/store/open-queue.ts'
 import { BurstRoom } from './burst-room.ts'
 
-/** The longest wait for capacity. If the target has no workers, this is how much later the overflow is reported. */
+/** The longest wait for capacity. So if the target has no workers, pacing delays its overflow by at most this long. */
 const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 

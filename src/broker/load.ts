@@ -11,7 +11,9 @@ export class Load {
   /** Says why no other message may be received, if that is so. */
   get obstacle(): string | undefined {
     const isFull = this.#count >= MAX_WAITING || this.#bytes >= MAX_WAITING_BYTES
-    return isFull ? `this process keeps ${this.#count} messages that wait for another run` : undefined
+    return isFull
+      ? `this process has reached its limit for waiting messages: it holds ${this.#count} messages in memory until they can run again`
+      : undefined
   }
 
   add(body: Uint8Array): void {

@@ -47,7 +47,10 @@ export class Receiver {
   readonly #overtaken = new Map<AbortSignal, Promise<void>>()
   readonly #whenReleased = async (): Promise<void> => this.orderedStop?.whenReleased()
   readonly #onTimeout = (reason: string): void =>
-    this.warn('MILLRACE_STALLED', `all unsettled messages lose a delivery and will run again, because ${reason}.`)
+    this.warn(
+      'MILLRACE_STALLED',
+      `the broker has taken back all unsettled messages. They will run again, and each has used up one delivery. This happened because ${reason}.`,
+    )
   #isIdle = false
 
   constructor(name: string, broker: Broker, shelf: Shelf, stop: OrderedStop | undefined, clock: Clock, warn: Warn) {

@@ -54,24 +54,47 @@ function instrumentsOf(meter: Meter) {
         for (const lanes of lanesByQueue.values()) result.observe(lanes[field], lanes.labels)
       })
   observeLanes('millrace.lanes.limit', 'How many messages this process can work on at once', 'all')
-  observeLanes('millrace.lanes.busy', 'How many handlers are at work in this process', 'busy')
+  observeLanes('millrace.lanes.busy', 'How many handlers are running in this process', 'busy')
   return {
-    sendDuration: seconds('messaging.client.operation.duration', 'How long a call takes to store messages'),
+    sendDuration: seconds('messaging.client.operation.duration', 'How long an enqueue call takes'),
     processDuration: seconds('messaging.process.duration', 'How long the work on a message or a batch takes'),
     stageDuration: seconds('millrace.stage.duration', 'How long one call of a stage takes'),
     waitDuration: seconds('millrace.wait.duration', 'How long a message is ready before its first delivery', WAITS),
-    sent: counter('messaging.client.sent.messages', 'The messages that producers have tried to store'),
+    sent: counter(
+      'messaging.client.sent.messages',
+      'The messages that producers have tried to enqueue, including those of failed calls',
+    ),
     consumed: counter('messaging.client.consumed.messages', 'The messages that the application has received'),
-    attempts: counter('millrace.attempts', 'The deliveries that have ended, by outcome', '{attempt}'),
-    stepFinished: counter('millrace.step.finished', 'The messages and parts that a step of a pipeline has finished'),
+    attempts: counter(
+      'millrace.attempts',
+      'The finished deliveries, labelled by outcome, such as acked or requeued',
+      '{attempt}',
+    ),
+    stepFinished: counter(
+      'millrace.step.finished',
+      'The messages, or parts of split messages, that a pipeline step has finished',
+    ),
     stepOutcomes: counter(
       'millrace.step.outcomes',
-      'The messages and parts of the calls of a step, by how they have ended',
+      'The messages, or parts of split messages, that a pipeline step has processed, labelled by outcome: succeeded, failed or refused',
     ),
-    stepRepeated: counter('millrace.step.repeated', 'The messages and parts on which a step has worked again'),
-    stepCalls: counter('millrace.step.calls', 'The calls of a step. A batch is one call', '{call}'),
-    stepTime: time('millrace.step.time', 'The time of the lanes of a step, by what they do'),
-    bottleneckTime: time('millrace.bottleneck.time', 'The time of a pipeline, by what limits it'),
+    stepRepeated: counter(
+      'millrace.step.repeated',
+      'The messages, or parts of split messages, that a pipeline step has processed again, for example in a retry',
+    ),
+    stepCalls: counter(
+      'millrace.step.calls',
+      "How often a pipeline step's function was called. A batch counts as one call",
+      '{call}',
+    ),
+    stepTime: time(
+      'millrace.step.time',
+      "The total time of a pipeline step's concurrency slots, labelled by state: working, waiting, held_up or limited",
+    ),
+    bottleneckTime: time(
+      'millrace.bottleneck.time',
+      'The running time of a pipeline, labelled by the kind of bottleneck that limited it during that time',
+    ),
   }
 }
 

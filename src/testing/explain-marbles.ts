@@ -40,7 +40,7 @@ function compare([expected, actual]: readonly string[]): string | undefined {
 
 function explainLookalike(expected: readonly Entry[], actual: readonly Entry[]): string {
   const first = expected.filter((entry, index) => !matches(actual[index], entry)).slice(0, 1)
-  return `  ${describe(first)} only looks like the actual marble. The two may hold different functions, symbols or classes of one name`
+  return `  ${describe(first)} prints the same as the actual value, but is not equal to it. The two may contain different functions, symbols or classes that have the same name`
 }
 
 function marblesOf(entry: Entry, legend: Legend): Marble[] {

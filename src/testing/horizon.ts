@@ -74,8 +74,8 @@ export class Horizon {
     if (dueAt === undefined || this.#hasWarned || (this.#isFixed && dueAt > this.#lastMarble)) return
     this.#hasWarned = true
     const fix = this.#isFixed
-      ? `A diagram goes on to frame ${this.#lastMarble}, so raise maxFrames or leave it out`
-      : 'Pass marbles a maxFrames: a larger one to check that work, or a smaller one to end before it'
+      ? `A marble diagram extends to frame ${this.#lastMarble}, so raise maxFrames or leave it out`
+      : 'That work was not checked. Pass a larger maxFrames to marbles() to include it, or a smaller maxFrames to end the test earlier on purpose'
     process.emitWarning(
       `the clock of a marble test has ended in frame ${this.lastFrame}, but work is due in frame ${dueAt}. ${fix}`,
       { type: 'MillraceWarning', code: 'MILLRACE_TEST_SCHEDULER' satisfies WarningCode },
@@ -90,7 +90,7 @@ export class Horizon {
       ]
     if (this.#extensions > 0 && actual.some((frame) => frame > this.#lastMarble + DEFAULT_FRAMES))
       return [
-        'The clock ran on after the diagrams, because work was still due. To end earlier, unsubscribe with ! or pass maxFrames.',
+        'Virtual time continued past the end of the marble diagrams, because work was still scheduled. To end earlier, unsubscribe with a "!" marble or pass maxFrames.',
       ]
     return []
   }

@@ -211,6 +211,7 @@ async function travel<T>(
   // If the answer is lost, nobody else handles its error.
   answer.catch(() => {})
   if (endsAt !== 0) await frames(endsAt)
-  if (fails) throw new BackendUnavailableError('the latency of the test says so')
+  if (fails)
+    throw new BackendUnavailableError('simulated failure, caused by a "#" in the "latencies" option of the test queue')
   return answer
 }

@@ -84,7 +84,7 @@ export function testRun(members: Partial<Run> = {}): Run {
     throw new UnsupportedError(
       'test',
       call,
-      `a test run has no answer for run.${call}(). Pass one: testRun({ ${call} })`,
+      `testRun() has no default implementation of run.${call}(). Pass your own: testRun({ ${call} })`,
     )
   }
   let uuids = 0

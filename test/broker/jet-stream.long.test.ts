@@ -176,7 +176,9 @@ describe('the settings of a consumer', () => {
 
   it('are refused if their backoff is shorter than any lease, and the error names the cause', async () => {
     const { broker } = await open('early', { backoff: [1_000 * NANOS_PER_MS], max_deliver: 9 })
-    await expect(consume(brokerSource('early', broker), fails)).rejects.toThrow(/backoff of 1000 ms.* Remove backoff/)
+    await expect(consume(brokerSource('early', broker), fails)).rejects.toThrow(
+      /backoff of 1000 ms.* Remove the consumer's backoff/,
+    )
   })
 
   it('are refused before the first delivery while max_deliver would lose messages', async () => {

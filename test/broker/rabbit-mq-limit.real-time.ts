@@ -40,7 +40,7 @@ export function heedsDeliveryLimit(connection: Connection, major: number): void 
     it('is refused before the first delivery, if the program names no place for the message', async () => {
       const { name, channel, sourceOf, pushes } = await declare(['1'], limited)
       await expect(consume(sourceOf({}, told), fails)).rejects.toThrow(
-        /gives up a message .* after 21 deliveries.*'reject'/,
+        /discards a message .* after 21 deliveries.*'reject'/,
       )
       expect(pushes).not.toHaveBeenCalled()
       expect(await channel.get(name)).toMatchObject({ fields: { redelivered: false } })

@@ -107,7 +107,7 @@ const REFUSALS: Record<string, [Call, string, string?]> = {
   rateLimit: [
     (_, backend) => rateLimit({ backend, name: 'api', limit: 1, perMs: 1_000 }),
     'book',
-    'cannot share a rateLimit. Give rateLimit() a backend on SQLite, PostgreSQL, Redis or etcd: the queue can stay where it is',
+    'cannot share a rateLimit. Give rateLimit() a backend on SQLite, PostgreSQL, Redis or etcd. The queue itself can stay on its current backend',
   ],
   Workflow: [(_, backend) => new Workflow('w', { backend }), 'read', NO_READ],
   Schedules: [(_, backend) => new Schedules('s', { backend }).get('a'), 'read', NO_READ],

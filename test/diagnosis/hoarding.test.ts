@@ -40,14 +40,14 @@ it.each([
   [
     'another key',
     { steps: () => paced, perKey: {} },
-    /in rateLimit.*key that the by function returns.*isolateKeys/,
+    /in rateLimit.*key that the operator's "by" function returns.*isolateKeys/,
     { key: 'host', isolateKeys: true },
   ],
   ['an idle branch', { steps: () => routed(slow) }, /in a branch.*forward/, { steps: () => slow, handsOn: true }],
   [
     'a bulkhead in a branch',
     { steps: () => routed(bounded()), perKey: {} },
-    /in bulkhead.*queue of its own/,
+    /in bulkhead.*separate queue/,
     { steps: bounded },
   ],
 ])('with %s, a finding names a remedy that gives the other worker its share', async (_, scene, advice, remedy) => {

@@ -65,11 +65,11 @@ it.each(Object.keys(PROGRAMS))('cancelSweep passes %s', async (name) => {
 
 describe('cancelSweep fails', () => {
   it.each(['ab-c', 'ab-c|'])('a loop that forgets its signal, on the arrivals %s', (arrivals) =>
-    expect(sweep((orders, { signal: _ }) => shipEach(orders), { arrivals })).rejects.toThrow('Pass the signal on'),
+    expect(sweep((orders, { signal: _ }) => shipEach(orders), { arrivals })).rejects.toThrow("Pass the sweep's signal"),
   )
 
   it('a queue.work that never reads the signal', () =>
-    expect(sweep((orders) => orders.work(ship))).rejects.toThrow('Pass the signal on'))
+    expect(sweep((orders) => orders.work(ship))).rejects.toThrow("Pass the sweep's signal"))
 
   it('a loop that acks after its signal has aborted', async () => {
     async function ackAlways(orders, { signal }) {
@@ -82,14 +82,16 @@ describe('cancelSweep fails', () => {
   })
 
   it('a receive whose message stays claimed at a cancel', () =>
-    expect(sweep((orders, helpers) => bookFirst(orders, helpers, () => {}))).rejects.toThrow('no claim is left'))
+    expect(sweep((orders, helpers) => bookFirst(orders, helpers, () => {}))).rejects.toThrow(
+      'no message is still claimed',
+    ))
 
   it('a receive that takes a cancel for a failure', () =>
     expect(
       sweep((orders, helpers) => bookFirst(orders, helpers, (first) => first.fail('no')), {
         options: { onWarning() {} },
       }),
-    ).rejects.toThrow('as good as new'))
+    ).rejects.toThrow('with no attempt used'))
 
   it('a loop over its own source that skips a delivery', async () => {
     async function skip(orders, { signal }) {

@@ -30,7 +30,7 @@ describe('a handler that ends quietly at its abort', () => {
   it('passes', () => sweep({}))
 
   it("fails with afterAbort: 'keep'", () =>
-    expect(sweep({ afterAbort: 'keep' })).rejects.toThrow('is not done at its ack'))
+    expect(sweep({ afterAbort: 'keep' })).rejects.toThrow('the doneWhen callback still returned false'))
 })
 
 describe('a loop over work that ends quietly at its abort', () => {
@@ -44,7 +44,7 @@ describe('a loop over work that ends quietly at its abort', () => {
     sweep((order) => (order.signal.aborted ? order.release() : order.ack())))
 
   it('fails if it always acks', () =>
-    expect(sweep((order) => order.ack())).rejects.toThrow('Check the signal before the ack'))
+    expect(sweep((order) => order.ack())).rejects.toThrow('throwIfAborted() before the ack'))
 })
 
 describe('a script', () => {
@@ -62,6 +62,6 @@ describe('a script', () => {
 
   it('fails if it swallows that rejection', () =>
     expect(sweep((flow, { signal }) => run(flow, { signal }).catch(() => {}))).rejects.toThrow(
-      'has finished its queue',
+      'only if it has finished all messages',
     ))
 })

@@ -52,23 +52,26 @@ describe('what must hold after a cancel', () => {
   const end = (...list: StoredMessage[]) => ({ end: { stats: stats(), messages: list } })
   it.each<[string, Partial<Findings>]>([
     ['nothing is abandoned', { released: { ...none, abandoned: 1 } }],
-    ['no claim is left', { atRelease: { stats: stats({ ready: 1, claimed: 1 }), messages } }],
-    ['messages are conserved', { end: { stats: stats({ ready: 1 }), messages } }],
-    ['the driver is left alone', { laterCalls: ['renew'] }],
+    ['no message is still claimed', { atRelease: { stats: stats({ ready: 1, claimed: 1 }), messages } }],
+    ['no message is lost', { end: { stats: stats({ ready: 1 }), messages } }],
+    ['the consumer does not call the store', { laterCalls: ['renew'] }],
     ['no timer is left', { timersLeft: 1 }],
     ['each message is acked once', { acks: ['a', 'a'] }],
-    ['no attempt of a is counted', end(message('a', { attempt: 2 }))],
-    ['message a is acked or as good as new', { ...end(message('a', { attempt: 2 })), requeues: ['a'] }],
-    ['message a is acked or as good as new', end(message('a', { state: 'delayed' }))],
-    ['nothing is dead', { end: { stats: stats({ ready: 1, dead: 1 }), messages } }],
-    ['what is back is in its old order', end(message('b'), message('a'))],
+    ['the attempt count of message a rises only', end(message('a', { attempt: 2 }))],
+    [
+      'message a is acked, or is back in the queue with no attempt used',
+      { ...end(message('a', { attempt: 2 })), requeues: ['a'] },
+    ],
+    ['message a is acked, or is back in the queue with no attempt used', end(message('a', { state: 'delayed' }))],
+    ['no message becomes a dead letter', { end: { stats: stats({ ready: 1, dead: 1 }), messages } }],
+    ['released messages keep their original order', end(message('b'), message('a'))],
   ])('%s', (what, changes) => {
     expect(check(changes)).toThrow(what)
   })
 
-  it('the cancel comes to its end', () => {
+  it('the shutdown completes', () => {
     const { released: _, ...pending } = good
-    expect(() => verify(pending, sweep, 'stop', 'cancelled')).toThrow('the cancel comes to its end')
+    expect(() => verify(pending, sweep, 'stop', 'cancelled')).toThrow('the shutdown completes')
   })
 
   it('takes no letter of a duration for a message', () => {
@@ -124,7 +127,7 @@ describe('a sweep', () => {
         ),
     })
     await expect(costly).rejects.toThrow(
-      /message a is acked or as good as new: not when cancelled by stop at the end of frame 4; found/,
+      /message a is acked, or is back in the queue with no attempt used, but this check failed when cancelled by stop at the end of frame 4; found/,
     )
   })
 
@@ -139,7 +142,7 @@ describe('a sweep', () => {
   })
 
   it('fails if its frames end before the first message, unless a slow store is the reason', async () => {
-    await expect(cancelSweep({ arrivals: '-----a', frames: 2, scenario: acked })).rejects.toThrow('more frames')
+    await expect(cancelSweep({ arrivals: '-----a', frames: 2, scenario: acked })).rejects.toThrow('Raise "frames"')
     const { runs } = await cancelSweep({
       arrivals: 'a',
       frames: 2,

@@ -65,7 +65,7 @@ describe('without maxFrames, the clock', () => {
 
   it('runs on for a retry that no diagram names, and says so', async () => {
     const test = marbles((helpers) => helpers.expectObservable(dieAfterAnHour(helpers).dead).toBe(''))
-    await expect(test).rejects.toThrow(/actual {3}\[3600000:a\].*work was still due/s)
+    await expect(test).rejects.toThrow(/actual {3}\[3600000:a\].*work was still scheduled/s)
   })
 
   it.each<[string, (queue: TestQueue<string>) => Observable<unknown>]>([
@@ -201,7 +201,7 @@ describe('maxFrames', () => {
     expect(warnings).toEqual([])
 
     await marbles(noDeadLetter('^ 61m !'), { maxFrames: MINUTE })
-    expect(warnings).toEqual([expect.stringContaining('A diagram goes on to frame 3660001')])
+    expect(warnings).toEqual([expect.stringContaining('A marble diagram extends to frame 3660001')])
   })
 
   it('is named when an expected marble lies beyond it', async () => {
@@ -234,5 +234,5 @@ it('a test that waits for a real date fails with the advice to pass startAt', as
     await queue.enqueue('a', { runAt: new Date(Date.now() + MINUTE) })
     await queue.take()
   })
-  await expect(test).rejects.toThrow('Pass marbles a startAt')
+  await expect(test).rejects.toThrow('Pass the startAt option')
 })

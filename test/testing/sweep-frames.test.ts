@@ -20,7 +20,7 @@ function sweep(handler, { options = {}, ...changes } = {}) {
 
 const PLANTED = {
   'a phase of one frame that pays an attempt for its abort': {
-    found: /as good as new: not when cancelled by signal at the end of frame 77;/,
+    found: /no attempt used, but this check failed when cancelled by signal at the end of frame 77;/,
     async handler(delivery) {
       const { signal } = delivery
       await delay(signal, 77)
@@ -29,7 +29,7 @@ const PLANTED = {
     },
   },
   'a phase that leaves a timer behind': {
-    found: /no timer is left: not when cancelled by signal at the end of frame 131;/,
+    found: /no timer is left, but this check failed when cancelled by signal at the end of frame 131;/,
     async handler({ signal }, { scheduler }) {
       await delay(signal, 131)
       const timer = scheduler.schedule(() => {}, 5_000_000)
@@ -39,7 +39,7 @@ const PLANTED = {
     },
   },
   'a cleanup that goes wrong if the work ends in one frame of it': {
-    found: /as good as new: not when cancelled by signal in frame 186;/,
+    found: /no attempt used, but this check failed when cancelled by signal in frame 186;/,
     async handler(delivery) {
       let isCleaning = false
       delivery.signal.addEventListener('abort', async () => {
@@ -53,7 +53,7 @@ const PLANTED = {
     },
   },
   'work that is cut after the drain, and still ends within the grace': {
-    found: /before its work is done: not when cancelled by signal in frame 120;/,
+    found: /before its work is done, but this check failed when cancelled by signal in frame 120;/,
     options: { afterAbort: 'keep' },
     stop: { drainMs: 60 },
     async handler({ signal }, { doneWhen }) {
@@ -64,7 +64,7 @@ const PLANTED = {
     },
   },
   'a reading of the clock, between two right endings': {
-    found: /as good as new: not when cancelled by signal in frame 60;/,
+    found: /no attempt used, but this check failed when cancelled by signal in frame 60;/,
     async handler(delivery, { scheduler }) {
       await delay(delivery.signal, 200).catch(() => {
         if (scheduler.now() < 60) return delivery.release()

@@ -92,7 +92,7 @@ describe('the message for a wrong value', () => {
   })
 
   it('says so if two values look alike', async () => {
-    await expect(emits(Symbol('a'), Symbol('a'))).rejects.toThrow('[0:Symbol(a)] only looks like the actual marble')
+    await expect(emits(Symbol('a'), Symbol('a'))).rejects.toThrow('[0:Symbol(a)] prints the same as the actual value')
   })
 
   it('stays short for a dense graph of objects', async () => {

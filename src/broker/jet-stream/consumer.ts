@@ -91,7 +91,7 @@ export function checkLease({ ackWaitMs, backoffMs }: ConsumerInfo, leaseMs: numb
   const advice =
     backoffMs.length === 0
       ? 'Raise ack_wait, or lower leaseMs'
-      : 'JetStream takes backoff for the lease, in place of ack_wait. Remove backoff, and delay retries with retryLater'
+      : "If a consumer has a backoff, JetStream uses it as the lease instead of ack_wait. Remove the consumer's backoff, and delay retries with retryLater()"
   const message = `brokerSource.leaseMs must be ${expected}, not ${leaseMs}. ${advice}`
   throw new InvalidOptionError('brokerSource.leaseMs', leaseMs, expected, message)
 }

@@ -257,7 +257,7 @@ export class Subscription {
   /** Says why, if the queue allows no fetch. A quorum queue with a single active consumer does not. */
   async #tryFetch(leaseMs: number): Promise<string | undefined> {
     if (this.#fetcher === 'refused' || !this.channel.amqp.get)
-      return `${this.#pushes.prefetch} unsettled messages fill the prefetch. Give rabbitMq a larger prefetch`
+      return `${this.#pushes.prefetch} unsettled messages fill the prefetch. Pass a larger prefetch to rabbitMq()`
     this.#fetcher ??= openChannel(this.client).then((amqp) => this.#own(amqp))
     const fetcher = this.#fetcher
     try {

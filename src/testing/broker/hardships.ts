@@ -69,7 +69,7 @@ export async function waitsForSlowReader(probe: Probe, pauseMs: number): Promise
   const bodies = await sendNumbers(probe, 3)
   await sleep(clock, pauseMs)
   const worker = new Worker()
-  await waitUntil('all messages have come', async () => {
+  await waitUntil('all messages have arrived', async () => {
     for (const { receipt, bytes, deliveryCount = 1 } of await probe.broker.receive(1, terms)) {
       worker.handle({ payload: json().decode(bytes), deliveryCount })
       await probe.broker.ack(receipt)
@@ -142,7 +142,10 @@ export async function outlastsHungRequest(probe: Probe, link: Link): Promise<voi
     ok(hang.connection, 'no message has passed the proxy: connect to the port that open() gets')
     const { count } = worker
     await sleep(clock, TROUBLE_MS)
-    await waitUntil('the answers to the other requests are handled', () => !hang.hasOthers || worker.count > count)
+    await waitUntil(
+      'messages from other connections are handled while one connection hangs',
+      () => !hang.hasOthers || worker.count > count,
+    )
   }
   const ends = await Promise.allSettled([
     hanging().finally(() => link.heal()),
@@ -176,7 +179,10 @@ class Worker {
 
   expectEachOnce(bodies: readonly string[]): void {
     deepStrictEqual(this.payloads, bodies)
-    ok(this.#repeated.length === 0, `the messages ${this.#repeated} have lost a delivery that no handler has seen`)
+    ok(
+      this.#repeated.length === 0,
+      `the messages ${this.#repeated} were redelivered, so the adapter has wasted a delivery of each`,
+    )
   }
 }
 
@@ -202,7 +208,7 @@ async function sendOverSlowLink(probe: Probe, link: Link): Promise<string[]> {
 async function runUntil(isDone: () => unknown, sink: (signal: AbortSignal) => Promise<Summary>): Promise<void> {
   const stop = new AbortController()
   const running = sink(stop.signal)
-  const waiting = waitUntil('all messages have come', () => stop.signal.aborted || isDone())
+  const waiting = waitUntil('all messages have arrived', () => stop.signal.aborted || isDone())
   await Promise.race([running, waiting]).catch(() => {})
   stop.abort()
   const [{ abandoned }] = await Promise.all([running, running.then(() => waiting)])
@@ -212,7 +218,7 @@ async function runUntil(isDone: () => unknown, sink: (signal: AbortSignal) => Pr
 async function waitUntil(what: string, holds: () => unknown): Promise<void> {
   const endsAt = clock.now() + PATIENCE_MS
   while (!(await holds())) {
-    ok(clock.now() < endsAt, `not within ${PATIENCE_MS} ms: ${what}`)
+    ok(clock.now() < endsAt, `timed out after ${PATIENCE_MS} ms while waiting until ${what}`)
     await sleep(clock, 20)
   }
 }

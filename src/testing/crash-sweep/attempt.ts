@@ -111,7 +111,7 @@ export class Attempt {
 function realWaitOf(step: string, type: string): Mistake {
   const [cause, remedy] =
     type === 'Timeout'
-      ? ['a timer of Node', 'Use the sleep that fakes() gets']
+      ? ['a timer of Node', 'Use the sleep() helper that is passed to fakes()']
       : [`real I/O (${type})`, 'Replace the I/O with a fake']
   const message = `Step "${step}" waits for ${cause}, but the sweep runs in virtual time. ${remedy}.`
   return { kind: 'stuck', step, message }

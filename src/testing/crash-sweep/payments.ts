@@ -33,8 +33,8 @@ export async function findSecondPayment(
   if (!second) return undefined
   const { step } = failed.attempt
   const message =
-    `Step "${step}" took effect with "${failed.name}" and then failed, and "${second.name}" took its place. The run is done, and has ` +
-    `both. A request can succeed although its answer is lost, so first ask the service, or call "${failed.undoneBy}".`
+    `Step "${step}" took effect with "${failed.name}" and then failed, and "${second.name}" took its place. The run succeeded with ` +
+    `both effects applied. A request can succeed although its response is lost. Before you fall back, ask the service whether the first request succeeded, or undo it with "${failed.undoneBy}".`
   return { kind: 'twice', step, message }
 }
 

@@ -167,7 +167,7 @@ export class World {
     const step = this.attempts.findLast(({ end }) => !end)?.step ?? this.step
     const message =
       `The run is still busy at step "${step}" after ${MAX_EVENTS} timers and store calls. ` +
-      'Cancel an endless run in outside(), and let each fake answer.'
+      'If the run is endless by design, cancel it in the outside() callback. Otherwise, check that each fake resolves or rejects.'
     this.report({ kind: 'stuck', step, message })
   }
 }

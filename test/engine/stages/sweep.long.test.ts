@@ -79,7 +79,7 @@ describe('cancelSweep', () => {
           source,
           mergeMap((delivery) => delivery.deadLetter('bad'), 1),
         ),
-      /expects that nothing is dead.*mayFail/,
+      /expects that no message becomes a dead letter.*mayFail/,
     ],
     [
       'the partition of RxJS',
@@ -141,7 +141,7 @@ describe('cancelSweep', () => {
           mergeMap(({ id }) => void wait(1).then(() => saved.add(id)), 2),
         )
       },
-      /a is not done at its ack/,
+      /a was acked while the doneWhen callback still returned false/,
     ],
     [
       'the filter of RxJS',

@@ -133,7 +133,9 @@ describe.each([
       fleet.start(workers, (backend) => [limited(backend, { cost: () => -1 }), mergeMap(() => fleet.call(), 1)])
       await wait(10)
       expect(fleet.calls).toHaveLength(10)
-      expect(fleet.failures.map(String).sort().join()).toMatch(/the by function of rateLimit.*the cost of rateLimit/)
+      expect(fleet.failures.map(String).sort().join()).toMatch(
+        /the by function of rateLimit.*the "cost" function of rateLimit/,
+      )
     }))
 })
 

@@ -70,5 +70,5 @@ it('the sweep finds that "await using" counts a cancel as a failure', async () =
     await abortable(signal, call())
     await order.ack()
   })
-  await expect(sweep).rejects.toThrow('message a is acked or as good as new')
+  await expect(sweep).rejects.toThrow('message a is acked, or is back in the queue with no attempt used')
 })

@@ -5,24 +5,30 @@ import type { Concurrency, HandlerResult, MergeMapOptions, StepOptions } from '.
 import type { SettledAs } from '../contract/monitoring/events.ts'
 import { handlerOperator } from '../engine/lanes/lanes.ts'
 
-/** How one delivery ended. */
+/** What `mergeMapSettled` emits for each delivery: how it was settled, with the handler's result or error. */
 export interface Settled<T, R> {
   readonly outcome: SettledAs
   readonly delivery: Delivery<T>
-  /** The handler's last value. For a `resumable` generator, the value that it returns. */
+  /**
+   * The handler's result, or its last value if it emitted several. For a `resumable` generator, this is the generator's
+   * return value.
+   */
   readonly value?: R
-  /** Why the attempt failed. */
+  /** The error with which the attempt failed, if it did. */
   readonly error?: unknown
 }
 
-/** With `resumable`, a generator yields cursors, and `value` is what the generator returns. */
+/**
+ * Runs a resumable generator as the handler, and emits how each message was settled. The generator yields cursors, from
+ * which a later attempt can resume. Its return value is emitted as `value`.
+ */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
   options: MergeMapOptions & Pick<StepOptions, 'concurrency'> & { readonly resumable: true },
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
 /**
- * Runs a handler like `mergeMap`, but emits how each message ended, such as `'acked'` or `'requeued'`, once the backend
- * has stored that outcome.
+ * Runs a handler like `mergeMap`, but emits the outcome of each message, such as `'acked'` or `'requeued'`, once the
+ * backend has stored that outcome.
  *
  * ```text
  * mergeMapSettled(save, { concurrency: 2 })
@@ -43,8 +49,8 @@ export function mergeMapSettled<T, R>(
  *   .subscribe(({ outcome, delivery }) => log(outcome, delivery.id))
  * ```
  *
- * - **Holds:** one message for each lane. With the option `prefetch: 5`, five more are claimed early and wait for a
- *   lane.
+ * - **Holds:** one message for each concurrency slot. With the option `prefetch: 5`, five more are claimed early and
+ *   wait for a slot.
  * - **Order:** outcomes are emitted as the backend confirms them. With the option `ordered: true`, they are emitted in
  *   input order.
  * - **Failure:** if the handler throws or rejects, the operator emits `{ outcome, delivery, error }`. The `outcome`
@@ -61,7 +67,10 @@ export function mergeMapSettled<T, R>(
   n: Concurrency,
   options: MergeMapOptions & { readonly resumable: true },
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
-/** As `mergeMap`, but emits how each delivery ended. A number is short for `{ concurrency }`. */
+/**
+ * Runs a handler like `mergeMap`, but emits how each delivery was settled. A number as the second argument is short for
+ * `{ concurrency }`.
+ */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
   nOrOptions: Concurrency | (MergeMapOptions & Pick<StepOptions, 'concurrency'>),

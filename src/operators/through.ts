@@ -1,6 +1,7 @@
 /**
- * The operator `through`. `through/generator-stage.ts` runs one subscription, and `through/generator-call.ts` keeps the deliveries of one
- * call of the user's function. `through/culprit.ts` finds the row for which a generator has thrown.
+ * Defines the public `through` operator, which turns a user's async generator into a pipeline step. The work is done in
+ * `through/`: `generator-stage.ts` runs one subscription, `generator-call.ts` tracks the deliveries of one generator,
+ * and `culprit.ts` finds the row that made a generator throw.
  */
 import type { Observable } from 'rxjs'
 import type { Flow } from '../contract/api/flow.ts'
@@ -46,20 +47,20 @@ import type { DeliveriesBeforeTheHandler } from './transform/transform.ts'
  *   generator. All failure policies apply except `retryInPlace`. If the generator throws while it holds no delivery,
  *   the whole pipeline ends with that error.
  * - **Stop:** the `for await` loop ends, and the deliveries that the generator then yields have `drainMs` to finish. If
- *   the generator is still running after that time, the stop waits up to the shutdown's `graceMs` for it.
+ *   the generator is still running after that time, the shutdown waits up to `graceMs` for it.
  *
  * The generator pulls one delivery or batch at a time, and must yield or settle each delivery. A yielded array is a
  * batch. The source cannot have `autoAck`.
  *
- * **The end of the input.** The input also ends if no more deliveries can arrive until the held ones are settled. The
- * generator must then yield those deliveries, or they fail with `UnsettledError`. The next delivery starts a new
- * generator.
+ * **The end of the input.** The generator's `for await` loop also ends if no more deliveries can arrive until those
+ * that it holds are settled. The generator must then yield those deliveries, or they fail with `UnsettledError`. The
+ * next delivery starts a new generator.
  *
- * **A bad row.** Downstream of a split with `setAside`, a generator may throw for one row while it holds others. Millrace
- * then tries the latest row in two fresh generators, whose yields and settlements do not count: alone, and after one
- * other row. If both throw the same error, settle nothing, and do not read that other row again, only the latest row
- * fails. The other rows go to the next generator, in their order. To fail a whole group for certain, call `fail` on
- * each member.
+ * **A bad row.** Downstream of a split with `setAside`, a generator may throw for one row while it holds others.
+ * Millrace then tests the latest row in two fresh generators: once alone, and once after one other row. Their yields
+ * and settlements have no effect. Only the latest row fails if both generators throw the same error, settle nothing,
+ * and do not read the other row again. The other rows then go to the next generator, in their order. To be sure that a
+ * whole group of rows fails, call `fail()` on each of them.
  *
  * **An early `return`** from within the loop releases the held deliveries, and completes the flow.
  */

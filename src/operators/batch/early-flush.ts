@@ -1,8 +1,10 @@
 /**
- * Flushes the batches before `withinMs` if no more messages can come until their members are settled.
+ * Decides when `batches.ts` should emit partial batches before `withinMs`, because no more messages can arrive until
+ * the buffered ones are settled.
  *
- * With `perKey` that is only a guess. The store says that it holds back some key, but not which, and that key may be paused or in flight
- * elsewhere. So each early flush is a probe. If it unblocks no message, the next one waits longer, up to `withinMs`.
+ * On a queue with `perKey`, that is only a guess. The store reports that some key is blocked, but not which key, and
+ * that key may be paused or in flight in another worker. So each early flush is treated as an experiment, called a
+ * probe. If it unblocks no message, the next early flush waits longer, up to `withinMs`.
  */
 
 import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'
@@ -18,10 +20,10 @@ export interface FlushLimits {
   readonly waitsWhenHeldBack: boolean
 }
 
-/** The members of the last probe that came from one queue. */
+/** Summarises the messages of one queue that the last early flush emitted. */
 interface Members {
   readonly keys: Set<string | undefined>
-  /** By the clock of the store. */
+  /** When the newest of these messages was claimed, by the store's clock. */
   lastClaimedAt: number
 }
 
@@ -37,14 +39,17 @@ export class EarlyFlush {
   #pauseMs = 0
   readonly #probed = new Map<HeldClaim['queue'], Members>()
 
-  /** `flush` returns the members of the batches that were still filling. */
+  /** `flush` makes all partial batches due, and returns the claims of their members. */
   constructor(clock: Clock, limits: FlushLimits, flush: () => readonly HeldClaim[]) {
     this.clock = clock
     this.limits = limits
     this.flush = flush
   }
 
-  /** `gathered` counts the members of all batches. */
+  /**
+   * Called for each new batch member. Resets the backoff if flushing early evidently helps. `gathered` is the number of
+   * buffered messages in all batches.
+   */
   onMember(held: HeldClaim, gathered: number): void {
     if (this.#pauseMs > 0 && (this.#wasUnblocked(held) || gathered >= maxClaimedOf(held))) this.#pauseMs = 0
     this.schedule()
@@ -84,7 +89,11 @@ export class EarlyFlush {
     }
   }
 
-  /** The next message of a key may go to another worker. So any message counts that a claim before the probe has passed over. */
+  /**
+   * Returns whether the last early flush seems to have unblocked this message. That is so if it has a flushed key, or
+   * if it was already in the queue when the flushed messages were claimed. The second test is needed because the next
+   * message of a flushed key may go to another worker.
+   */
   #wasUnblocked({ queue, claim }: HeldClaim): boolean {
     const probed = this.#probed.get(queue)
     return probed !== undefined && (probed.keys.has(claim.key) || claim.enqueuedAt < probed.lastClaimedAt - 1)

@@ -1,5 +1,6 @@
 /**
- * Finds the key and the size of a delivery for `batch`.
+ * Calls the user's `by` and `bytesOf` functions for `batches.ts`, to get the key and the size of each delivery. If one
+ * of them throws, only that delivery fails.
  */
 
 import type { Delivery } from '../../contract/api/delivery.ts'
@@ -23,7 +24,10 @@ export interface Member<T> {
   readonly delivery: DeliveryHandle<T>
 }
 
-/** A delivery that has failed on its way, or fails here, is a batch of its own. The failure policies get it from there. */
+/**
+ * Returns the key and the size of a delivery. A delivery that has failed upstream, or whose `by` or `bytesOf` throws,
+ * gets a unique key. It then travels downstream in a batch of its own, where the failure policies handle it.
+ */
 export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measures<T>): Member<T> | Promise<Member<T>> {
   if (delivery.passage.failure) return { key: delivery, bytes: 0, delivery }
   try {
@@ -39,7 +43,10 @@ export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measur
   }
 }
 
-/** The default of `bytesOf`. No store has seen the payload of a part. */
+/**
+ * The default of `bytesOf`: the stored size of the message. The payload of a split's part was never stored, so it is
+ * measured here.
+ */
 export function usualBytesOf({ held, payload }: DeliveryHandle<unknown>): number {
   const isOwnPayload = held.parent !== undefined && payload !== held.payload
   return (isOwnPayload ? weigh(payload) : undefined) ?? held.claim.bytes.length

@@ -1,5 +1,7 @@
 /**
- * One subscription of `bulkhead`. It promises no order, so one message's release or retry changes nothing for the others.
+ * Implements one subscription of the `bulkhead` operator (`../bulkhead.ts`). It inherits the per-key concurrency limit
+ * from `KeyQueues`, and adds a bound on the buffered deliveries. Unlike `oneAtATime`, it guarantees no order, so
+ * releasing or retrying one message does not affect the others.
  */
 
 import type { BaseFlow } from '../../engine/border/flow.ts'
@@ -9,7 +11,7 @@ import { KeyQueues, type Place, type QueuePlan } from './key-queues.ts'
 
 export class Bulkhead extends KeyQueues {
   readonly #lookAhead: LookAhead
-  /** How many deliveries in the handover have not waited for their key. */
+  /** How many deliveries found their key free on arrival, and now wait only for a free downstream lane. */
   #newcomers = 0
 
   constructor(plan: QueuePlan & Bounds, flow: BaseFlow<unknown>, scope: Scope) {
@@ -22,8 +24,9 @@ export class Bulkhead extends KeyQueues {
   }
 
   /**
-   * Looks ahead also while all lanes are busy, until it has found a newcomer for each. Otherwise the waiting deliveries would take each lane
-   * that becomes free, and other keys would stay upstream.
+   * How many upstream requests should be pending. While deliveries wait for their key, the operator keeps reading even
+   * if all lanes are busy, until it has one delivery of a non-busy key ready for each lane. Otherwise the buffered
+   * deliveries would take every lane that becomes free, and other keys would never be read.
    */
   protected override get wanted(): number {
     if (this.waiting.size === 0) return super.wanted
@@ -39,7 +42,10 @@ export class Bulkhead extends KeyQueues {
     })
   }
 
-  /** A blocker causes only one flush, because it may also hang in a stage. */
+  /**
+   * Forgets the in-flight claims that have triggered a flush of a downstream `batch`. Each triggers only one flush,
+   * because it may be stuck in a stage rather than waiting in the batch.
+   */
   protected override onFlush(): void {
     this.blockers.clear()
   }

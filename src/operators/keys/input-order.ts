@@ -1,12 +1,14 @@
 /**
- * Keeps the order of each key through the async functions without lanes that stand upstream of a `oneAtATime`.
+ * Preserves the order of each key through an async `filter`, or an async `mapPayload` without options, upstream of
+ * `oneAtATime`. `transform/transform.ts` uses `InputOrder`, and `key-sequencer.ts` owns the `EarlyResults`.
  *
- * Their calls run side by side, and a quick result waits for the earlier calls of its key. That result counts towards the
- * look-ahead of `oneAtATime`, and gives up its request. So a slow call does not keep the lanes from other keys.
- * If its claim ends meanwhile, the result still travels on, to use up that request. Otherwise more calls would run than lanes exist.
+ * Calls of such a function run concurrently, so a fast result has to wait for the earlier calls of its key. While it
+ * waits, it counts towards the `lookAhead` buffer of `oneAtATime` and no longer as a pending request. A slow call
+ * therefore does not keep other keys from the concurrency slots. If the claim of a waiting result ends, the result is
+ * still passed on, to resolve its `next()` call. Otherwise more calls would run than there are slots.
  *
- * Other keys must not pay for this order. So results overtake if their key cannot be foreseen, or if they overfill the look-ahead or
- * keep a lane of a stage for long. `overtaking.ts` warns then.
+ * Keeping this order must not delay other keys. So a result may overtake earlier calls if its key cannot be predicted,
+ * or if it overfills the buffer or blocks a stage's slot for too long. `overtaking.ts` then warns.
  */
 
 import { Alarm, type Clock } from '../../contract/runtime/clock.ts'
@@ -18,18 +20,27 @@ import type { KeyOrder } from '../../engine/source/demand.ts'
 import { comparable, type KeyFinder } from './key.ts'
 import { Overtaking } from './overtaking.ts'
 
-/** Such a function has no timeout, so a call that hangs could block all keys for ever. With less, ordinary calls would lose their order. */
+/**
+ * How long a waiting result may block other keys before it overtakes the slow call. These functions have no timeout, so
+ * a hanging call could otherwise block all keys forever. A shorter time would let ordinary calls lose their order.
+ */
 const MAX_BLOCKING_MS = 1_000
 
-/** `undefined`: the delivery has ended. */
+/**
+ * The result of one call of the user's function. `undefined` if the delivery is not passed on, for example because a
+ * filter has dropped it.
+ */
 type Outcome<D> = D | undefined | Promise<D | undefined>
 
-/** The results that wait upstream of one subscription of `oneAtATime`. */
+/**
+ * Tracks the results that wait upstream of one `oneAtATime` subscription, because an earlier call with the same key is
+ * still running.
+ */
 export class EarlyResults implements KeyOrder {
   readonly keys: KeyFinder
   readonly onChange: () => void
   readonly overtaking = new Overtaking()
-  /** The value of a wait ends that wait. */
+  /** The waiting results. Each entry's value is a function that ends its wait early. */
   readonly #waiting: WaitingRoom<() => void>
   readonly #alarm: Alarm
   #atRisk = 0
@@ -46,7 +57,7 @@ export class EarlyResults implements KeyOrder {
     return this.#waiting.size
   }
 
-  /** One of the messages cannot afford a crash. */
+  /** True if a waiting message has too few attempts left to survive a crash of this worker. */
   get isAtRisk(): boolean {
     return this.#atRisk > 0
   }
@@ -66,12 +77,15 @@ export class EarlyResults implements KeyOrder {
     try {
       return comparable(callSync('by', by, delivery as never)) ?? undefined
     } catch {
-      // A filter may be about to drop the payloads that `by` cannot read.
+      // Treat the key as unknown. The payload may be one that `by` cannot read, and that a filter is about to drop.
       return undefined
     }
   }
 
-  /** Says whether the results keep the lanes downstream of `oneAtATime` from other keys. */
+  /**
+   * Starts or stops the `MAX_BLOCKING_MS` timer of the oldest waiting result. `isBlocking` is true if the waiting
+   * results keep other keys from reaching free lanes.
+   */
   setBlocking(isBlocking: boolean): void {
     const { first } = this.#waiting
     if (first && (isBlocking || this.#keptLanes > 0)) this.#alarm.setTo(first.since + MAX_BLOCKING_MS, 0)
@@ -94,24 +108,33 @@ export class EarlyResults implements KeyOrder {
 }
 
 interface PendingResult {
-  /** Fulfils when a result has left. If the delivery has ended instead, the turn before must be over too. */
+  /**
+   * Resolves when the next result of the same key may leave: after this result has left. If this delivery was dropped
+   * or has ended, it also waits for the previous result.
+   */
   readonly over: Promise<void>
   isOver: boolean
 }
 
-/** One subscription of a function without lanes. */
+/**
+ * Holds back the results of one subscription of an async `filter` or `mapPayload`, so that each key stays in input
+ * order.
+ */
 export class InputOrder {
   readonly order: KeyOrder
   readonly feedsStage: boolean
   readonly #lastTurns = new Map<unknown, PendingResult>()
 
-  /** If the function `feedsStage`, a waiting result cannot give up the request of that stage's lane. */
+  /** `feedsStage` is true if a stage reads the results. A waiting result then blocks one of that stage's lanes. */
   constructor(order: KeyOrder, feedsStage: boolean) {
     this.order = order
     this.feedsStage = feedsStage
   }
 
-  /** Call it in input order, with the outcome of each call. */
+  /**
+   * Returns `outcome`, delayed until the earlier results of the same key have left. Must be called for each input, in
+   * input order.
+   */
   keep<D extends AnyDelivery>(input: AnyDelivery, outcome: Outcome<D>): Outcome<D> {
     if (this.#lastTurns.size === 0 && !(outcome instanceof Promise)) return outcome
     const key = this.order.foreseeKey(input)

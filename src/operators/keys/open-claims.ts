@@ -1,5 +1,7 @@
 /**
- * Knows the claims that are on their way to a `oneAtATime`. It is a throttle that admits everything.
+ * Tracks the claim requests to the store that are still unanswered upstream of a `oneAtATime`. After a release,
+ * `key-sequencer.ts` waits for them, because they may return later messages of the released key. The class registers as
+ * a `ClaimThrottle` only to observe claims, and never limits them.
  */
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
@@ -20,7 +22,7 @@ export class OpenClaims implements ClaimThrottle {
     this.#answers.delete(claimant)
   }
 
-  /** Fulfils when the claims that are on their way now have their answers. `undefined` if there is none. */
+  /** Resolves when all currently pending claim requests are answered. Returns `undefined` if none is pending. */
   whenAnswered(): Promise<unknown> | undefined {
     return this.#answers.size === 0 ? undefined : Promise.all([...this.#answers.values()].map(({ promise }) => promise))
   }

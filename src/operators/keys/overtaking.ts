@@ -1,18 +1,27 @@
 /**
- * Warns if a key of `oneAtATime` has lost its order: in an async function without lanes upstream, or while a message was requeued.
+ * Detects that the messages of a key have reached `oneAtATime` out of order, and warns once. `input-order.ts` and
+ * `key-sequencer.ts` report to it. There are two causes: an async `filter` or `mapPayload` upstream has reordered the
+ * messages, or a later message ran while an earlier one was requeued.
  *
- * To keep that order in all cases, other keys would have to wait for a slow call. A program that needs only a lock must not pay for that.
+ * Millrace only warns, because guaranteeing the order in these cases would make other keys wait for a slow call. A
+ * program that uses `oneAtATime` only as a lock should not pay that price.
  */
 import { RecentMap } from '../../engine/async/recent-map.ts'
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'
 import type { AnyDelivery } from '../../engine/delivery/delivery.ts'
 
-/** Each arrival sets an index, and a full `RecentMap` is too slow for that. */
+/**
+ * The `latest` map is simply cleared at this size. It is written on every arrival, and evicting from a full `RecentMap`
+ * is too slow for that.
+ */
 const MAX_KEYS = 10_000
 
 interface Position {
   readonly index: number
-  /** The index of each key's latest arrival. Each function has its own, because the inputs of a `merge` have no common order. */
+  /**
+   * For each key, the input index of its latest arrival. Each watched function has its own map, because the inputs of a
+   * `merge` have no common order.
+   */
   readonly latest: Map<unknown, number>
 }
 
@@ -23,7 +32,10 @@ interface Requeued {
 }
 
 export class Overtaking {
-  /** The first requeued message of each key. Only its return proves that no other worker has finished it in time. */
+  /**
+   * The first requeued message of each key. The warning waits until that message returns here, because another worker
+   * might have finished it in the right order.
+   */
   readonly #requeued = new RecentMap<unknown, Requeued>()
   readonly #positions = new WeakMap<HeldClaim, Position>()
   #hasWarned = false
@@ -54,7 +66,10 @@ export class Overtaking {
     }
   }
 
-  /** A failure that costs an attempt has a warning of its own. */
+  /**
+   * Warns if a requeued message returns after a later message of its key was acked. Skips requeues that counted an
+   * attempt, because such a failure triggers a separate warning.
+   */
   #checkReturn(key: unknown, { claim: { id, attempt }, reporter }: HeldClaim): void {
     const first = this.#requeued.get(key)
     if (first?.id !== id) return

@@ -1,6 +1,10 @@
 /**
- * Estimates since when the next message of a source has waited, without claiming it. A queue delivers by arrival, so its next message is no
- * older than its last. Claims to look at would not help: a window of claimed messages would fill with bulk, and then reorder nothing.
+ * Estimates how long the next message of one `merge` source has been waiting, for the `ageing` option. `merged.ts`
+ * ranks the sources by it.
+ *
+ * A queue delivers in order of arrival, so its next message is no older than the last one claimed. Claiming messages
+ * just to see their age would not help: the buffer of claimed messages would fill with low-priority messages, and leave
+ * nothing to reorder.
  */
 import { claimedAtOf } from '../../contract/runtime/clock.ts'
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'
@@ -11,8 +15,10 @@ export class Age {
   #wasEmpty = false
 
   /**
-   * By the clock of this process. `undefined` before the first answer. It never goes back, because a retry or a delayed message was
-   * enqueued long before it became ready.
+   * The estimated time at which the source's next message began to wait, by this process's clock. `undefined` until the
+   * first claim is answered.
+   *
+   * The value never decreases, because a retried or delayed message was enqueued long before it became ready.
    */
   get since(): number | undefined {
     return this.#since
@@ -21,19 +27,23 @@ export class Age {
   onAnswer(requested: number, granted: readonly HeldClaim[], now: number): void {
     this.#wasEmpty = granted.length < requested
     const last = this.#wasEmpty ? undefined : granted.findLast(showsAge)?.claim
-    // A difference, because the store has a clock of its own. It is `NaN` if a broker keeps no times.
+    // Subtract two timestamps of the store, because its clock may differ from ours. The result is `NaN` if a broker
+    // provides no timestamps, and then counts as 0.
     const waitedMs = last ? Math.max(0, claimedAtOf(last) - last.enqueuedAt) || 0 : 0
     this.#since = Math.max(this.#since ?? Number.NEGATIVE_INFINITY, now - waitedMs)
   }
 
-  /** The source wants to claim. If it was empty, a message has just arrived. */
+  /** Called when the source wants to claim. If it was empty before, its next message has only just arrived. */
   onReady(now: number): void {
     if (this.#wasEmpty) this.#since = now
     this.#wasEmpty = false
   }
 }
 
-/** A message that keeps coming back would make its source the oldest for as long as it lives. */
+/**
+ * Returns whether a message may be used for the estimate. A message that keeps returning to the queue may not, because
+ * it would make its source look the oldest for as long as it exists.
+ */
 function showsAge(held: HeldClaim): boolean {
   return !held.claim.outage && !hasReturnedOften(held)
 }

@@ -1,8 +1,10 @@
 /**
- * One source of a `merge`, and the throttle that limits its claims to the lanes that it was given.
+ * Tracks one source of a `merge`. It is the `ClaimThrottle` that lets the source claim only as many messages as
+ * `merged.ts` has assigned it lanes (concurrency slots).
  *
- * A claim loop sends one claim at a time, and asks for lanes between its claims. So a source would miss every lane that gets free
- * while its claim is on its way, whatever its weight. With `keepsTurns`, such a loop stays in line, and its lanes wait for it.
+ * A source's claim loop sends one claim request at a time, and asks for lanes only between requests. It would therefore
+ * miss every lane that becomes free while its request is in flight, whatever its weight. With `keepsTurns`, such an
+ * "absent" loop keeps its position in the round-robin, and the lanes assigned to it wait for its return.
  */
 import type { Timer } from '../../contract/runtime/clock.ts'
 import type { Reader } from '../../engine/async/reader.ts'
@@ -11,7 +13,10 @@ import type { DeliveryHandle } from '../../engine/delivery/delivery.ts'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
 import { Age } from './age.ts'
 
-/** How long lanes wait for a source whose claim is on its way. A store that hangs must not hold up the other sources. */
+/**
+ * How long lanes wait for a source whose claim request is in flight. A store that hangs must not block the other
+ * sources.
+ */
 const MAX_ABSENCE_MS = 250
 
 export interface Share {
@@ -19,18 +24,24 @@ export interface Share {
   readonly reserve: number
   readonly priority: number
   readonly keepsTurns: boolean
-  /** It outranks another source. So it also stays in line during its first claim after an idle time, which may find a burst. */
+  /**
+   * True if this source has a higher priority than another. Lanes then also wait for it during its first claim after an
+   * idle period, because that claim may find a burst of messages.
+   */
   readonly isUrgent: boolean
 }
 
-/** Lanes wait for the guess of a burst during this share of the time at most. Otherwise a trickle from a distant store would keep them idle. */
+/**
+ * The maximum fraction of time for which lanes wait on the mere guess that an urgent source has a burst. Otherwise a
+ * trickle of messages from a distant store would keep the lanes idle.
+ */
 const GUESS_SHARE = 0.05
-/** The guesses may use their share of so long a time in advance. */
+/** How far the guesses may overdraw their time budget: up to `GUESS_SHARE` of this period can be used in advance. */
 const GUESS_CREDIT_MS = 2_000
 
-/** The inputs of one priority. */
+/** The round-robin state shared by all inputs with the same priority. */
 export interface Level {
-  /** The turn that was served last. */
+  /** The `turn` value of the input that was served last. */
   turn: number
 }
 
@@ -41,35 +52,50 @@ export class MergeInput implements ClaimThrottle {
   readonly assignsLanes = true
   readonly reader: Reader<DeliveryHandle<unknown>>
   readonly age = new Age()
-  /** How many calls of `next()` wait for its deliveries. */
+  /** How many `next()` calls to this source are pending. */
   requests = 0
   hasEnded = false
   isUnlimited = false
-  /** Within a priority, the input with the lowest turn is next. Each message adds 1 / weight. */
+  /**
+   * The input's virtual time in weighted round-robin. Each message adds `1 / weight`. Among inputs of one priority, the
+   * lowest value goes next.
+   */
   turn: number
-  /** Of two inputs with the same turn, the one with the lower number goes first. It has waited longer. */
+  /**
+   * Breaks ties between inputs with the same `turn`. The input with the lower ticket has waited longer, and goes first.
+   */
   ticket = 0
   /**
-   * The loops that want to claim, and how many lanes each was given. It keeps them until its claim goes out, because another
-   * throttle may still be closed.
+   * The claim loops that want to claim, each with the number of lanes assigned to it. A loop keeps those lanes until it
+   * sends its claim request, because another throttle may still block it.
    */
   readonly #loops = new Map<Claimant, number>()
-  /** How many messages the unanswered claims may still grant. */
+  /** How many messages the unanswered claim requests have asked for. */
   #requested = 0
-  /** The messages that have not arrived yet. An operator before the merge may still settle them. */
+  /**
+   * The claimed messages that have not reached the merge yet. An operator between the source and the merge may still
+   * settle them.
+   */
   readonly #granted = new Set<HeldClaim>()
-  /** The messages that have reached a lane. */
+  /** The claimed messages that have passed the merge, and have not ended yet. */
   readonly #arrived = new Set<HeldClaim>()
-  /** The loops that stay in line while their claim is on its way, each with the timer that ends its absence. */
+  /**
+   * The claim loops for which lanes wait while their claim request is in flight. Each has a timer that ends the wait
+   * after `MAX_ABSENCE_MS`.
+   */
   readonly #absent = new Map<Claimant, Timer>()
-  /** When each loop has sent its last claim. */
+  /** When each claim loop sent its last claim request. */
   readonly #claimedAt = new WeakMap<Claimant, number>()
-  /** A loop with a backlog stays in line during its next claim, because it probably comes back for more, and soon. */
+  /**
+   * How each loop's last claim went: `'backlog'` (fast, and got all it asked for), `'short'` (fast, but got fewer), or
+   * `'slow'`. After `'backlog'`, lanes wait for the loop during its next claim, because it will probably want more
+   * soon.
+   */
   readonly #lastAnswers = new WeakMap<Claimant, 'backlog' | 'short' | 'slow'>()
-  /** From this instant on, the past guesses have taken no more than their share of the time. */
+  /** The time at which the waiting caused by past guesses is back within `GUESS_SHARE`. */
   #guessesPaidAt = Number.NEGATIVE_INFINITY
 
-  /** Calls `onChange` when it wants lanes, or gives some back. */
+  /** `onChange` is called whenever this input wants lanes, or gives some back. */
   constructor(
     read: (throttle: ClaimThrottle) => Reader<unknown>,
     share: Share,
@@ -83,14 +109,14 @@ export class MergeInput implements ClaimThrottle {
     this.reader = read(this) as Reader<DeliveryHandle<unknown>>
   }
 
-  /** How many lanes are kept for its messages that have not arrived yet. */
+  /** How many lanes are set aside for messages of this source that have not reached the merge yet. */
   get incoming(): number {
     let lanes = this.#requested + this.#granted.size
     for (const given of this.#loops.values()) lanes += given
     return lanes
   }
 
-  /** A loop that wants more lanes than it was given. */
+  /** A claim loop of this source that wants more lanes than it has been assigned, if there is one. */
   get waitingLoop(): Claimant | undefined {
     for (const [loop, given] of this.#loops) if (loop.demand > given) return loop
     return undefined
@@ -109,13 +135,14 @@ export class MergeInput implements ClaimThrottle {
   }
 
   /**
-   * How many lanes it occupies. A message that is being settled does not count, because its lane already requests the next.
+   * How many lanes this source occupies. A message that is being settled does not count, because its lane is already
+   * requesting the next message.
    */
   get #occupiedLanes(): number {
     return this.incoming + [...this.#arrived].filter(({ isHeld }) => isHeld).length
   }
 
-  /** Gives lanes to the waiting loop, and returns how many it has taken. */
+  /** Assigns up to `lanes` lanes to a waiting claim loop. Returns how many it needed. */
   assign(loop: Claimant, lanes: number): number {
     const given = this.#loops.get(loop) ?? 0
     const taken = Math.min(lanes, loop.demand - given)
@@ -127,13 +154,14 @@ export class MergeInput implements ClaimThrottle {
 
   admit(loop: Claimant, wanted: number): number {
     if (this.isUnlimited) return wanted
-    // The message of a stage in a group has got its lane at its claim.
+    // A stage between the source and the merge is asking to pass on a message. That message was already assigned a lane
+    // when it was claimed.
     const { nextClaim } = loop
     if (nextClaim && wanted > 0 && this.#granted.has(nextClaim.parent ?? nextClaim)) return 1
     this.#endAbsence(loop)
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {
-      // An input that had no messages has not saved up turns.
+      // Catch up with the other inputs' `turn`, so that an input cannot save up credit while it has no messages.
       this.turn = Math.max(this.turn, this.level.turn)
       this.age.onReady(loop.clock.now())
       this.#loops.set(loop, 0)
@@ -171,7 +199,10 @@ export class MergeInput implements ClaimThrottle {
     this.onChange(this)
   }
 
-  /** A loop that stops, or that lets a message run alone, does not come back soon. */
+  /**
+   * Stops keeping lanes for loops that will not claim again soon, because they are shutting down or letting one message
+   * run alone.
+   */
   onExhausted(): void {
     for (const loop of this.#absent.keys()) if (loop.supply !== 'open') this.#takeBack(loop)
   }
@@ -196,7 +227,10 @@ export class MergeInput implements ClaimThrottle {
     this.#absent.delete(loop)
   }
 
-  /** Takes back the lanes of a loop that claims now, that wants none any more, or that stays away. */
+  /**
+   * Takes back the lanes assigned to a claim loop. Called when the loop sends its claim, no longer wants messages, or
+   * has been absent too long.
+   */
   #takeBack(loop: Claimant): void {
     this.#endAbsence(loop)
     const given = this.#loops.get(loop)

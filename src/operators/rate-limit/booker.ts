@@ -1,30 +1,43 @@
 /**
- * Sends the wishes of this process for one key of a shared limit, and says how long their callers wait. It asks only while a caller
- * waits, so an idle worker holds no share of the limit. The spent permits and a new cooldown travel with the next request.
+ * Talks to the store for one key of a shared `rateLimit`. `shared-quota.ts` and `permits.ts` use it to send "wishes",
+ * which are requests for a turn (a position in the even pacing) or a permit (capacity in the window). It tells them how
+ * long to wait for the answer, or before asking again.
+ *
+ * It asks only while a caller is waiting, so an idle worker holds no share of the limit. Reports of used permits and of
+ * a new cooldown are piggybacked on the next request.
  */
 import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/driver/bookings.ts'
 import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.ts'
 import type { Answer, LimitStore } from './limit-store.ts'
 
-/** How soon a worker notices that an operator has ended a cooldown, or that room was given back. It must stay below `MAX_FULL_MS`. */
+/**
+ * The longest pause between requests while waiting for a permit or a cooldown. It determines how soon a worker notices
+ * that a person has ended the cooldown, or that another worker has returned capacity. It must stay below `MAX_FULL_MS`.
+ */
 const POLL_MS = 2_000
 const AFTER_ERROR_MS = 500
-/** Bounds the list during an outage. A permit that is never reported just counts in full. */
+/**
+ * The maximum number of unreported permits to remember during an outage. The store counts an unreported permit as fully
+ * used, which is safe.
+ */
 const MAX_SPENT = 16
 
 export class Booker {
   readonly store: LimitStore
   readonly gates: readonly RateGate[]
-  /** Grows whenever this process hears of a cooldown, which voids the grants of earlier epochs. */
+  /**
+   * Incremented whenever this process learns of a cooldown. Turns and permits that were granted in an earlier epoch are
+   * no longer valid.
+   */
   epoch = 0
-  /** The end of the cooldown, by the store's last answer. */
+  /** When the current cooldown ends, according to the store's last response. */
   coolsUntil: number = Number.NEGATIVE_INFINITY
   readonly #key: string
   readonly #askAt: Record<Wish['kind'], number> = { turn: 0, permit: 0 }
   #spent: Permit[] = []
-  /** The end of a cooldown that the store has not confirmed yet. */
+  /** When a cooldown ends that this process has started, but that the store has not confirmed yet. */
   #unsentUntil = 0
-  /** How often in a row the store has refused a permit whose room was near. */
+  /** How many times in a row the store has refused a permit although capacity was less than `POLL_MS` away. */
   #refusals = 0
   #lastWish: Wish | undefined
 
@@ -34,7 +47,7 @@ export class Booker {
     this.#key = bookKeyOf(key)
   }
 
-  /** When a refused turn is worth another request. */
+  /** When to ask for a turn again after the store has refused one. 0 while a request is pending. */
   get nextTurnAt(): number {
     return this.#askAt.turn === UNTIL_WOKEN ? 0 : this.#askAt.turn
   }
@@ -43,7 +56,10 @@ export class Booker {
     return this.#unsentUntil <= now && !this.#hasWaiters
   }
 
-  /** Sends the wish, unless it is too early or one of its kind is on its way. Returns how long the caller must wait. */
+  /**
+   * Sends a wish to the store, unless it is too early to ask again, or a wish of the same kind is pending. Returns how
+   * many milliseconds the caller must wait, or `UNTIL_WOKEN` if the response will wake it.
+   */
   ask(kind: Wish['kind'], wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): number {
     const { clock, line } = this.store
     const earlyMs = this.#askAt[kind] - clock.now()
@@ -57,7 +73,7 @@ export class Booker {
       if (hasWaited && !this.#hasWaiters) askAgainIn(0)
       else void this.#sendWish(wishOf, onGranted).then(askAgainIn)
     }
-    // A permit is urgent, because its call has a turn already, and may wait in a lane.
+    // Permits go ahead of turns, because a call that needs a permit already has its turn, and may be blocking a lane.
     line.enter(send, kind === 'permit')
     return UNTIL_WOKEN
   }
@@ -72,7 +88,7 @@ export class Booker {
     this.#report()
   }
 
-  /** Reports the spent permits, unless a wish takes them along first. */
+  /** Reports the used permits to the store, unless another request includes them first. */
   flush(): void {
     this.store.line.enter(() => this.#spent.length > 0 && this.#report(), false)
   }
@@ -81,12 +97,15 @@ export class Booker {
     return this.gates.some(({ line }) => line.size > 0)
   }
 
-  /** Sends a request without a wish at once. If that fails, the next wish reports. */
+  /**
+   * Reports used permits and a new cooldown at once, without asking for capacity. If the request fails, the next wish
+   * includes them.
+   */
   #report(): void {
     if (this.store.isInUse) this.#send().catch(() => {})
   }
 
-  /** Fulfils with the pause before the next wish of this kind. */
+  /** Sends one wish. Resolves to the delay in milliseconds before the next wish of this kind may be sent. */
   async #sendWish(wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): Promise<number> {
     const { epoch, store } = this
     if (this.#lastWish) store.checkName(this.#key, this.#lastWish)
@@ -102,7 +121,10 @@ export class Booker {
     }
   }
 
-  /** A call that is refused again has lost its room to cheaper calls. So it accepts ever longer waits, until its permit keeps the room. */
+  /**
+   * Doubles the wait that a permit request accepts (`withinMs`) after each repeated refusal. Otherwise cheaper calls
+   * could keep taking the capacity that an expensive call is waiting for.
+   */
   #withPatience(wish: Wish): Wish {
     if (wish.kind === 'turn' || this.#refusals < 2) return wish
     return { ...wish, withinMs: wish.withinMs * 2 ** (this.#refusals - 1) }
@@ -127,7 +149,8 @@ export class Booker {
       for (const permit of spent) this.onSpent(permit)
       throw error
     } finally {
-      // The store may have granted the tries whose answers were lost.
+      // The store may have granted permits whose responses were lost. Report them as unused, so that their capacity is
+      // freed.
       for (const wish of unanswered) if (wish?.kind === 'permit') this.onSpent({ id: wish.id, cost: 0, until: 0 })
     }
   }
@@ -137,7 +160,10 @@ function isNearMiss({ isGranted, cooldownMs, waitMs }: Answer): boolean {
   return !isGranted && cooldownMs === 0 && waitMs <= POLL_MS
 }
 
-/** Refused workers come back in a random order, so that none of them is always last. */
+/**
+ * Returns how long to wait after a refusal. The jitter makes refused workers return in a random order, so that none is
+ * always last.
+ */
 function pauseMsAfter({ waitMs, cooldownMs, request: { wish } }: Answer, random: number): number {
   if (cooldownMs > 0 || !wish) return Math.min(cooldownMs, POLL_MS)
   const pauseMs = waitMs - wish.withinMs * (0.5 + random / 2)

@@ -1,20 +1,31 @@
 /**
- * Bounds the bookings that one shared limit has in flight, whatever the number of its keys.
+ * An adaptive semaphore that limits how many requests ("bookings") one shared `rateLimit` has in flight to its store,
+ * across all its keys. `booker.ts` waits here, and `limit-store.ts` reports the response times.
  *
- * A late answer is useless: its permit has ended, and its request has been sent again. So the bookings that the store cannot answer soon
- * wait here. A distant store needs many bookings at once, and a busy store few, so the bound follows the time of the answers.
+ * A late response is useless, because its permit has expired and the request has been sent again. So requests that the
+ * store could not answer soon wait here instead. A distant store needs many concurrent requests and a busy store few,
+ * so the limit adapts to the response time.
  */
 
-/** Many workers that start together must not flood a busy store. */
+/**
+ * The initial limit on concurrent requests. It is low, so that many workers that start together do not flood a busy
+ * store.
+ */
 const FIRST_WIDTH = 4
-/** A store that suddenly slows down must work off so many. With fewer, a distant store would allow fewer calls. */
+/**
+ * The highest limit on concurrent requests. If the store suddenly slows down, it has this many to work off. A lower
+ * value would cap the call rate with a distant store.
+ */
 const MAX_WIDTH = 256
-/** An answer that takes so much longer than the quickest one has waited in the store. */
+/** A response that takes this much longer than the fastest one so far is assumed to have queued in the store. */
 const SLOW_BY_MS = 250
-/** A slower answer is slow even for a distant store, because a request is sent again after a second. */
+/**
+ * A response that takes longer than this always counts as slow, even for a distant store, because a request is resent
+ * after one second.
+ */
 const MAX_QUICK_MS = 800
 
-/** May begin one booking before it returns. */
+/** A callback that may start one request, and must do so synchronously. */
 type Send = (hasWaited: boolean) => void
 
 export class BookingLine {
@@ -24,7 +35,7 @@ export class BookingLine {
   #inFlight = 0
   #quickMs = MAX_QUICK_MS
 
-  /** Calls `send` as soon as there is room. */
+  /** Calls `send` as soon as the limit allows another request. Urgent callers go first. */
   enter(send: Send, isUrgent: boolean): void {
     if (this.#hasRoom) send(false)
     else if (isUrgent) this.#urgent.add(send)
@@ -35,7 +46,10 @@ export class BookingLine {
     this.#inFlight += 1
   }
 
-  /** A round of slow answers halves the bound. A round of quick ones doubles it, if bookings wait. */
+  /**
+   * Adapts the limit to a response time. A slow response lowers it by 0.5, so a full round of slow responses halves it.
+   * A fast response raises it by 1 if requests are waiting, so a full round doubles it.
+   */
   onAnswered(afterMs: number): void {
     this.#quickMs = Math.min(this.#quickMs, afterMs + SLOW_BY_MS)
     if (afterMs > this.#quickMs) this.#end(this.#width - 0.5)

@@ -1,5 +1,7 @@
 /**
- * The quota of one key of a limit that holds in this process.
+ * The in-memory counters for one key of a `rateLimit` without a `backend`. `limit.ts` creates one for each key.
+ * `passes` spaces the values that leave the operator evenly, and `calls` counts the actual calls of the next step in
+ * the window.
  */
 
 import type { Quota } from '../../engine/step/rates/rate-charges.ts'
@@ -30,7 +32,10 @@ export class LocalQuota implements Quota {
     this.calls.unblock()
   }
 
-  /** Ends the pause that the lower limit has put after the last value. `calls` has no pace, so only a cooldown makes it due later. */
+  /**
+   * Called when `limitsFrom` raises the key's limit. Ends the pause that the old limit imposed after the last value,
+   * but keeps any cooldown. `calls` is not paced, so its `dueAt` is in the future only during a cooldown.
+   */
   onRaised(now: number): void {
     this.passes.unblock(this.calls.dueAt(now))
     wake(this.calls)

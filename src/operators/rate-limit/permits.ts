@@ -1,7 +1,10 @@
 /**
- * Books the permits of this process for one key of a shared limit, one at a time, and reports how it has used them.
+ * Obtains permits for one key of a shared `rateLimit`, for `shared-quota.ts`. A permit is the store's permission to
+ * start calls of a certain total cost within a short period. This process holds one permit at a time, and reports how
+ * much of it was used.
  *
- * No two clocks need to agree. A permit begins here as if the store had read its clock at the answer, and ends as if at the request.
+ * The clocks of the worker and the store need not agree, because the period is interpreted conservatively: its start is
+ * counted from when the response arrived, and its end from when the request was sent.
  */
 import type { Wish } from '../../contract/driver/bookings.ts'
 import type { Timer } from '../../contract/runtime/clock.ts'
@@ -10,15 +13,21 @@ import type { Booker } from './booker.ts'
 import type { Answer, LimitStore } from './limit-store.ts'
 import type { SharedValidity } from './shared-validity.ts'
 
-/** The store gives out no later permits, because a worker that has one does not hear of a new cooldown. */
+/**
+ * The store grants only permits that start within this time, plus two round trips. A worker that holds a permit does
+ * not learn of a new cooldown, so permits must not be booked far ahead.
+ */
 const WITHIN_MS = 50
-/** How long a permit lasts beyond its round trip. The time doubles while permits end unused, as on a busy event loop. */
+/**
+ * The minimum time for which a permit is valid beyond its round trip. The time doubles whenever a permit expires
+ * unused, as on a busy event loop.
+ */
 const MIN_VALID_MS = 15
 const MAX_VALID_MS = 2_000
 const MAX_SLICE_MS = 100
 const GROUP_SIZES = [5, 4, 3, 2]
 
-/** Instants are by the clock of this process. */
+/** The permit that this process currently holds. Its timestamps use this process's clock. */
 interface HeldPermit {
   readonly id: string
   readonly cost: number
@@ -30,23 +39,32 @@ interface HeldPermit {
   usedAt?: number
 }
 
-/** Each call counts for so long beyond its window, because calls take different times to reach their service. */
+/**
+ * Returns a safety margin for which each call counts beyond its window, because calls take varying times to reach the
+ * rate-limited service.
+ */
 export function marginMsOf({ perMs }: Terms): number {
   return Math.min(1 + perMs / 40, 1_000)
 }
 
-/** At a high rate, one turn or permit covers the calls of so long a time. That bounds the requests to the store. */
+/**
+ * Returns the period whose calls a single turn or permit may cover. At a high rate, this bounds the number of requests
+ * to the store.
+ */
 export function sliceMsOf({ perMs }: Terms, { tripMs }: LimitStore): number {
   return Math.min(Math.max(Math.min(perMs / 50, MAX_SLICE_MS), 2 * tripMs), perMs / 4)
 }
 
-/** If `burst` allows, so many calls share a turn and a permit. Whole groups must fill a window, or the rest of that window would be lost. */
+/**
+ * Returns how many calls may share one turn and one permit, as far as `burst` allows, or 0 for no grouping. The group
+ * size must divide `limit`, or else the remainder of each window would go unused.
+ */
 export function groupOf(terms: Terms): number {
   const most = Math.min(terms.burst, Math.min(MAX_SLICE_MS, terms.perMs / 10) / msOf(terms, 1))
   return GROUP_SIZES.find((size) => size <= most && terms.limit % size === 0) ?? 0
 }
 
-/** The largest multiple of a cost up to `most`, and at least the cost itself. */
+/** Rounds `most` down to a multiple of `cost`, but returns at least `cost`. */
 export function chunkOf(cost: number, most: number): number {
   return cost && Math.max(cost, most - (most % cost))
 }
@@ -65,7 +83,10 @@ export class Permits {
     this.shared = shared
   }
 
-  /** How long a call must wait. `waiting` counts the calls in line. */
+  /**
+   * Returns how long a call of this cost must wait, and requests a new permit if the current one does not cover it.
+   * `waiting` is the number of queued calls, which sizes that permit.
+   */
   delayMs(cost: number, now: number, waiting: number): number {
     const held = this.#held
     if (held && now <= held.endsAt && held.used + cost <= held.cost && held.epoch === this.booker.epoch)
@@ -77,7 +98,7 @@ export class Permits {
     return this.booker.ask('permit', wishOf, (answer, epoch) => this.#hold(answer, epoch))
   }
 
-  /** Call it only when `delayMs` allows the cost. */
+  /** Deducts a cost from the current permit. Call it only after `delayMs` has allowed that cost. */
   use(cost: number, now: number): void {
     const held = this.#held as HeldPermit
     held.used += cost

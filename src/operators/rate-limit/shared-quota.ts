@@ -1,8 +1,10 @@
 /**
- * The share of this process in one key of a shared limit.
+ * The quota for one key of a `rateLimit` with a `backend`, as seen by this process. `limit.ts` creates one for each
+ * key. It obtains two kinds of grant from the store.
  *
- * A value needs a turn to pass the operator. Turns only set the pace, so they may be booked ahead and used late. A call needs a permit,
- * which is booked just in time and ends soon. So a frozen or dead worker can neither exceed the limit nor block it.
+ * A *turn* lets a value pass the operator. Turns only space the values evenly, so they may be booked ahead and used
+ * late. A *permit* lets a call start, and enforces the limit. Permits are booked just in time and expire quickly, so a
+ * frozen or dead worker can neither exceed the limit nor block it.
  */
 import type { Wish } from '../../contract/driver/bookings.ts'
 import type { Quota } from '../../engine/step/rates/rate-charges.ts'
@@ -11,7 +13,7 @@ import { Booker } from './booker.ts'
 import type { LimitStore } from './limit-store.ts'
 import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.ts'
 
-/** The store gives out no later turns, because those of a worker that stops are lost. */
+/** The store grants turns at most this far ahead, because the turns of a worker that shuts down are wasted. */
 const TURN_WITHIN_MS = 2_000
 
 export class SharedQuota implements Quota {
@@ -21,7 +23,7 @@ export class SharedQuota implements Quota {
   readonly calls: RateGate
   readonly passesAsCalls: RateGate
   readonly #booker: Booker
-  /** The cost that the last turn still covers. */
+  /** The last granted turn: the cost that it still covers (`left`), and the time from which it may be used (`from`). */
   #turn = { left: 0, from: 0, epoch: 0, hasWaited: false }
   /** When the next turn would be due if this process were alone. */
   #dueAt = Number.NEGATIVE_INFINITY
@@ -33,7 +35,8 @@ export class SharedQuota implements Quota {
     const untilTurn = (cost: number, now: number): number => this.#msUntilTurn(cost, now)
     const untilPermit = (cost: number, now: number): number => permits.delayMs(cost, now, this.calls.line.size)
     const untilBoth = (cost: number, now: number): number => untilTurn(cost, now) || untilPermit(cost, now)
-    // A key's value waits for its permit too. In a lane, it would block other keys.
+    // With `by`, a value also waits for its permit inside the operator. If it waited in a lane, it would block other
+    // keys.
     this.passes = gateOf(key === undefined ? untilTurn : untilBoth, (cost, now) => this.#useTurn(cost, now))
     this.calls = gateOf(untilPermit, (cost, now) => permits.use(cost, now))
     this.passesAsCalls = gateOf(untilBoth, (cost, now) => {
@@ -57,8 +60,9 @@ export class SharedQuota implements Quota {
   }
 
   /**
-   * Under a limit of one call an hour, the store grants no turn for an hour, even if the key has a higher limit by now. Until then,
-   * this process sets its own pace. The permits still keep the limit.
+   * Called when `limitsFrom` raises the key's limit. The store still withholds turns for the interval of the old limit,
+   * such as an hour after a limit of one call per hour. Until then, this process paces itself without turns. Permits
+   * still enforce the limit.
    */
   onRaised(now: number): void {
     this.#pacesAloneUntil = Math.max(this.#pacesAloneUntil, this.#dueAt, this.#booker.nextTurnAt)
@@ -70,7 +74,9 @@ export class SharedQuota implements Quota {
     return this.#booker.isIdle(now)
   }
 
-  /** The pace makes up for so much delay. Otherwise each round trip would lower the rate. */
+  /**
+   * How much delay the pacing may catch up on. Without this slack, each round trip to the store would lower the rate.
+   */
   get #slackMs(): number {
     return 2 * sliceMsOf(this.terms, this.store)
   }
@@ -81,7 +87,8 @@ export class SharedQuota implements Quota {
     if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, from - now)
     const { limit, perMs } = this.terms
     const slice = chunkOf(cost, sliceMsOf(this.terms, this.store) / msOf(this.terms, 1))
-    // Below the limit, each worker would save up the rest of its group.
+    // Book a whole group only if the last turn had to wait. Below the limit, each worker would hoard the unused rest of
+    // its group.
     const chunk = hasWaited ? Math.max(slice, chunkOf(cost, groupOf(this.terms))) : slice
     const wish: Wish = {
       kind: 'turn',

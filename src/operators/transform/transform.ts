@@ -1,5 +1,7 @@
 /**
- * Operators that change values on their way: each is a function around `next()`.
+ * Helpers for building operators that have no concurrency of their own, and only apply a function to each value that
+ * the next step requests. `filter`, `mapPayload` without options, and the failure policies such as `retryLater` are
+ * built on them.
  */
 
 import type { Observable } from 'rxjs'
@@ -14,10 +16,17 @@ import { type Apply, type Compute, LoneStep } from '../../engine/stages/lone-cal
 import { InputOrder } from '../keys/input-order.ts'
 import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.ts'
 
-/** The values that failure policies accept. The results of a handler are none of these, and the compiler shows this name in its error. */
+/**
+ * A delivery or a batch of deliveries, which is what failure policies such as `retryLater` accept. If this name appears
+ * in a compile error, the operator is probably placed after the handler, where the flow emits the handler's results.
+ * Move it before the handler.
+ */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]
 
-/** Changes a value, or drops it by returning `undefined`. If it throws, the flow fails. It must not reject. */
+/**
+ * Maps a value, or drops it by returning `undefined`. If the function throws, the whole flow fails. A returned promise
+ * must never reject.
+ */
 type Change<T, R> = (value: T, index: number) => R | undefined | Promise<R | undefined>
 
 /** Makes a flow that passes each value through a function. */
@@ -27,8 +36,9 @@ export function transform<T, R>(source: Observable<T>, change: Change<T, R>): Ba
 }
 
 /**
- * Changes deliveries by a function of the user, which may be async. If it throws or rejects, the delivery has failed,
- * and the stream continues.
+ * Implements `filter` and `mapPayload` without options. `compute` is the user's function, which may be async, and
+ * `apply` turns its result into the delivery to emit. If `compute` throws or rejects, only that delivery fails, and the
+ * flow continues.
  */
 export function changeDeliveries<T, R, A>(
   name: 'filter' | 'mapPayload',
@@ -63,8 +73,8 @@ export function changeDeliveries<T, R, A>(
 }
 
 /**
- * Makes an operator that adds a failure policy to each delivery. Error messages contain `name`. `passOn` gets each value after that, and
- * may hold it back.
+ * Builds an operator that attaches a failure policy to each delivery. `name` appears in error messages, and `add`
+ * extends the delivery's existing policies. `passOn` then gets each value, and may delay or drop it.
  */
 export function policyOperator(
   name: string,
@@ -76,13 +86,14 @@ export function policyOperator(
     if (flow.isHandled)
       throw new PipelineError(`${name}() comes after the handler, where it has no effect: move it before the handler`)
     return new DerivedFlow(flow.clock, (scope) => {
-      // The deliveries of one source share their policies.
+      // Cache the last result, because the deliveries of one source all share the same policies object.
       let last: { readonly before: Policies; readonly policies: Policies } | undefined
       const addTo = (delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> => {
         if (last?.before !== delivery.policies) last = { before: delivery.policies, policies: add(delivery.policies) }
         return delivery.with(delivery.payload, last)
       }
-      // A stage and a consumer decide on failures before their deliveries have come this far.
+      // Also register the policy in the scope, because an upstream stage or consumer must handle failures of deliveries
+      // that never reach this operator.
       const reader = flow.read(scope.withPolicy(add))
       return new TransformReader<V, V>(reader, (value) => passOn(mapDeliveries(value, addTo), scope))
     })
@@ -93,7 +104,7 @@ class TransformReader<T, R> implements Reader<R> {
   readonly source: Reader<T>
   readonly change: Change<T, R>
   #index = 0
-  /** How many calls of `next()` wait for an async change. */
+  /** How many `next()` calls are waiting for an async `change` to resolve. */
   #changing = 0
   #allChanged: PromiseWithResolvers<void> | undefined
 
@@ -123,7 +134,10 @@ class TransformReader<T, R> implements Reader<R> {
     }
   }
 
-  /** After `take`, the end comes while the last values are being changed. A reader such as `batch` would leave without them. */
+  /**
+   * Reports the end of the source only after all pending changes have resolved. After `take`, the end can arrive first,
+   * and a reader such as `batch` would finish without the last values.
+   */
   async #endAfterChanges(): Promise<Result<R>> {
     this.#allChanged ??= Promise.withResolvers<void>()
     await this.#allChanged.promise
@@ -138,7 +152,10 @@ class TransformReader<T, R> implements Reader<R> {
     return this.source.return()
   }
 
-  /** Passes values on at once. After a value whose change is async, all others wait for it, to keep their order. */
+  /**
+   * Pushes each value to the observer without backpressure. Once a change has been async, each later value waits for
+   * the previous one, to keep the order.
+   */
   async each(observer: (value: R) => void): Promise<void> {
     let last: Promise<void> | undefined
     const pass = (value: R | undefined) => {

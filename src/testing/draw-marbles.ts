@@ -1,5 +1,6 @@
 /**
- * Draws timelines in the marble syntax of RxJS, so that the same frame stands in the same column of each.
+ * Renders timelines as RxJS marble strings, aligned so that the same frame is in the same column of each.
+ * `explain-marbles.ts` uses it to show the expected and the actual diagram of a failed test.
  */
 
 export interface Marble {
@@ -8,7 +9,7 @@ export interface Marble {
   readonly mark: string
 }
 
-/** A longer pause is written as a time, such as `500ms`. */
+/** The longest pause that is drawn as dashes. A longer one is written as a duration, such as `500ms`. */
 const MAX_DASHES = 20
 
 export function drawMarbles(timelines: readonly (readonly Marble[])[]): string[] {

@@ -1,9 +1,9 @@
 /**
- * Finds a delivery that a pipeline has dropped without settling it.
+ * Detects a delivery that a pipeline has dropped without settling it. `cancel-sweep.ts` runs this check once per sweep.
  *
- * From outside, a dropped delivery looks like one that waits in `delay` or `bufferCount`. So a delivery counts as dropped only if
- * neither much time nor many more messages make the pipeline settle it, and if the pipeline then ends without it. An
- * operator that still needs the delivery, as `zip` does, keeps the pipeline open.
+ * From outside, a dropped delivery looks the same as one that waits in `delay` or `bufferCount`. So a delivery counts
+ * as dropped only if neither a long wait nor many more messages get it settled, and the pipeline then completes without
+ * it. An operator that still needs the delivery, such as `zip`, keeps the pipeline from completing.
  */
 import { Encoded } from '../contract/codecs/codec.ts'
 import { MAX_UNSETTLED } from '../engine/source/loop-credit.ts'
@@ -11,7 +11,10 @@ import type { SweptSources } from './swept-sources.ts'
 import type { TestQueue } from './test-queue.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-/** Lets the pipeline run until its messages have arrived at `arrivedAt`, and then for `moreFrames` at most. Fulfils with an id. */
+/**
+ * Runs the pipeline until frame `arrivedAt`, by which its messages have arrived, and then for at most `moreFrames`.
+ * Resolves to the id of a dropped message, or to `undefined`.
+ */
 export async function findDropped<T>(
   queue: TestQueue<T>,
   sources: SweptSources<T>,
@@ -38,7 +41,8 @@ export async function findDropped<T>(
   const suspect = claimed()
   if (!suspect) return undefined
   const copy = { payload: new Encoded(suspect.bytes) as T, ...(suspect.key !== undefined && { key: suspect.key }) }
-  // In growing batches, because a bounded queue refuses a whole batch.
+  // Enqueue many copies, to fill any buffering operator. Use growing batches, because a bounded queue rejects a batch
+  // that does not fit as a whole.
   for (let length = 1; length < MAX_UNSETTLED; length *= 2) queue.enqueueAll(Array(length).fill(copy)).catch(() => {})
   await playUntil(() => claimed() === undefined, 3 / 4)
   if (!claimed()) return undefined

@@ -1,11 +1,15 @@
 /**
- * Shows how the expected and the actual marbles differ.
+ * Builds the error text for a failed marble assertion. `expectations.ts` calls it to show the expected and the actual
+ * marbles, both as lists of values and as aligned diagrams.
  */
 import { inspect } from 'node:util'
 import { drawMarbles, type Marble } from './draw-marbles.ts'
 import { fieldsOf, hasFields, matches } from './matches.ts'
 
-/** What RxJS records: a notification in its frame, or a subscription. */
+/**
+ * One entry that RxJS's `TestScheduler` records: either a notification with its frame, or the start and end frames of a
+ * subscription.
+ */
 export interface Entry {
   readonly frame?: number
   readonly notification?: { readonly kind: string; readonly value?: unknown; readonly error?: unknown }
@@ -16,11 +20,16 @@ export interface Entry {
 /** The second argument of `toBe`: the value for which each letter stands. */
 export type Legend = Readonly<Record<string, unknown>>
 
-/** A marble may lead to a large graph of objects, as a `Subject` does. */
+/**
+ * The maximum number of objects to print for one value. A value such as a `Subject` can reference a huge object graph.
+ */
 const MAX_OBJECTS = 1_000
 const WHOLE = { maxArrayLength: null, maxStringLength: null, breakLength: Number.POSITIVE_INFINITY, compact: true }
 
-/** Returns paragraphs that show both lists below each other: first with their frames and values, and then as diagrams. */
+/**
+ * Returns the paragraphs of the error message. They show the expected list above the actual one: first as frames and
+ * values, and then as diagrams.
+ */
 export function explain(expected: readonly Entry[], actual: readonly Entry[], legend: Legend): string[] {
   const lists = [expected, actual]
   const timelines = lists.map((list) => list.flatMap((entry) => marblesOf(entry, legend)))
@@ -33,7 +42,9 @@ export function framesOf(list: readonly Entry[]): number[] {
   return list.flatMap((entry) => marblesOf(entry, {})).map(({ frame }) => frame)
 }
 
-/** Returns `undefined` for two equal lines, which would show nothing. */
+/**
+ * Formats the expected line above the actual line. Returns `undefined` if they are equal, and so would explain nothing.
+ */
 function compare([expected, actual]: readonly string[]): string | undefined {
   return expected === actual ? undefined : `  expected ${expected}\n  actual   ${actual}`
 }
@@ -54,7 +65,7 @@ function marblesOf(entry: Entry, legend: Legend): Marble[] {
   return ends.filter((end) => Number.isFinite(end.frame))
 }
 
-/** A value for which the test has no letter becomes `?`. */
+/** Returns the diagram's letter for a value, or `?` if the test's legend has none. */
 function letterOf(value: unknown, legend: Legend): string {
   const named = Object.keys(legend).find((letter) => matches(value, legend[letter]))
   return named ?? (typeof value === 'string' && /^\w$/.test(value) ? value : '?')
@@ -70,12 +81,15 @@ function describe(list: readonly Entry[]): string {
   return `[${parts.join('  ')}]`
 }
 
-/** Only a single letter has no quotes, so that `1` differs from `'1'`. */
+/** Formats a marble's value. Strings are quoted, so that `1` differs from `'1'`, except for single letters. */
 function showMarble(value: unknown): string {
   return typeof value === 'string' && /^[a-z]$/i.test(value) ? value : show(value, [], { left: MAX_OBJECTS })
 }
 
-/** Shows all that `matches` compares, on one line. `inspect` alone would print the stack of each error. */
+/**
+ * Formats a value on one line, with all the fields that `matches` compares. Node's `inspect` alone would print the
+ * stack of each error.
+ */
 function show(value: unknown, outer: readonly unknown[], objects: { left: number }): string {
   if (!hasFields(value) || inspect.custom in value) return inspect(value, WHOLE)
   objects.left -= 1

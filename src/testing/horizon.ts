@@ -1,25 +1,32 @@
 /**
- * Decides in which frame the clock of a marble test ends.
+ * Decides in which frame the virtual clock of a marble test stops. `virtual-time.ts` consults it.
  *
- * RxJS plays until nothing is scheduled. We cannot, because upkeep never ends: a handler that hangs has its lease renewed for ever.
+ * RxJS's `TestScheduler` runs until nothing is scheduled. That does not work here, because Millrace's housekeeping
+ * timers ("upkeep") never end: for example, the lease of a hanging handler is renewed forever.
  *
- *   maxFrames   the clock runs
+ *   maxFrames   how far the clock runs
  *   a number    to that frame
- *   none        past each marble of the diagrams. Then on for a while, if work is due that could change an expectation
- *   Infinity    while the test waits, or work is due
+ *   not set     past the last marble of all diagrams, and then further while scheduled work could change an assertion
+ *   Infinity    as long as the test is waiting, or work is scheduled
  */
 import type { VirtualTimeScheduler } from 'rxjs'
 import type { WarningCode } from '../contract/monitoring/warning-codes.ts'
 import type { Upkeep } from '../contract/runtime/clock.ts'
 import { trackConsumedQueues } from '../sources/memory/backend.ts'
 
-/** Who waits for the next frame. A `test` waits for something other than `flush()`. */
+/**
+ * What needs the clock to advance: the test function awaiting `flush()`, the test function awaiting anything else
+ * (`'test'`), an assertion that is still open, or nothing.
+ */
 export type Waiter = 'test' | 'flush' | 'expectation' | 'nobody'
 
 const DEFAULT_FRAMES = 100_000
-/** Ends work that never does, such as an `interval` that nobody unsubscribes from. */
+/**
+ * How often the last frame may be moved later. This ends work that would never end, such as an `interval` without an
+ * unsubscribe.
+ */
 const MAX_EXTENSIONS = 1_000
-/** A later timer stands for "never", as that of a `waitFor` without a timeout does. */
+/** A timer this far ahead is treated as never firing, like the timer of a `waitFor` without a timeout. */
 const NEVER_MS = 10 * 365 * 86_400_000
 
 export class Horizon {
@@ -44,19 +51,22 @@ export class Horizon {
     return this.#maxFrames !== undefined && this.#maxFrames < Number.POSITIVE_INFINITY
   }
 
-  /** A diagram names this frame. */
+  /** Records that a marble diagram reaches this frame, and moves the last frame later if needed. */
   include(frame: number): void {
     if (!Number.isFinite(frame)) return
     this.#lastMarble = Math.max(this.#lastMarble, frame)
     if (!this.#isFixed && frame > DEFAULT_FRAMES) this.lastFrame = Math.max(this.lastFrame, frame + DEFAULT_FRAMES)
   }
 
-  /** A test that has itself waited until the last frame relies on that end. */
+  /**
+   * Called when the test function has returned. If it waited until the last frame, it relies on the clock stopping
+   * there, so the clock is not extended any more.
+   */
   onTestEnded(): void {
     if (this.#scheduler.frame >= this.lastFrame) this.#maxExtensions = 0
   }
 
-  /** Makes a later frame the last one, if the waiter needs it. */
+  /** Moves the last frame to `frame`, if `maxFrames` allows that and the `waiter` needs it. */
   extendTo(frame: number, waiter: Waiter): void {
     if (this.#isFixed || frame === Number.POSITIVE_INFINITY) return
     const isNeeded =
@@ -68,7 +78,10 @@ export class Horizon {
     this.#extensions += 1
   }
 
-  /** Warns if the clock has ended before some work. A `maxFrames` says that this is intended, unless a diagram goes beyond it. */
+  /**
+   * Warns if the clock has stopped while work is still scheduled. An explicit `maxFrames` shows that this is intended,
+   * so it then warns only if a diagram reaches the frame of that work.
+   */
   warnOfDueWork(): void {
     const dueAt = this.#nextWork()
     if (dueAt === undefined || this.#hasWarned || (this.#isFixed && dueAt > this.#lastMarble)) return
@@ -82,7 +95,7 @@ export class Horizon {
     )
   }
 
-  /** Says where the end of the clock may explain that the frames of two diagrams differ. */
+  /** Returns hints for a failed assertion, if the frame at which the clock stopped could explain the difference. */
   hintsFor(expected: readonly number[], actual: readonly number[]): string[] {
     if (expected.some((frame) => frame > this.lastFrame))
       return [
@@ -95,13 +108,15 @@ export class Horizon {
     return []
   }
 
-  /** Returns the frame of the next timer that is no upkeep. */
+  /** Returns the frame of the next timer that is real work, and not housekeeping such as a poll or a lease renewal. */
   #nextWork(): number | undefined {
-    // The engine's clock passes the kind of upkeep as the state of its action.
+    // The engine's clock marks a housekeeping timer by passing its `Upkeep` kind as the `state` of the scheduled
+    // action.
     const actions = this.#scheduler.actions as readonly { readonly delay: number; readonly state?: unknown }[]
     const queues = [...this.#queues]
     const isRenewing = actions.some(({ state }) => state === 'renewal') && queues.some(({ claimed }) => claimed > 0)
-    // While leases are renewed, the store waits for their ends in vain. Only a delay is then sure to end.
+    // The store's timers count as work only if they can change a message. While leases are being renewed they never
+    // expire, so only a delayed message counts then.
     const hasStoreWork = queues.some(
       ({ ready, delayed, claimed }) => delayed > 0 || (!isRenewing && ready + claimed > 0),
     )

@@ -1,15 +1,18 @@
 /**
- * How long the calls of a driver take in a marble test, and whether they get an answer.
+ * Declares and parses the `latencies` option of a test queue, which simulates slow, failed or lost calls to the store
+ * in a marble test. `recording-backend.ts` applies the parsed timing to each call.
  */
 import { TestScheduler } from 'rxjs/testing'
 import { InvalidOptionError } from '../contract/errors/errors.ts'
 import type { Verb } from './faulty-backend.ts'
 
 /**
- * How long a call takes: a number of frames to the store and back, or a marble string that begins with the call.
+ * The simulated latency of one call to the store. It is either an object, such as `{ request: 1, reply: 2 }` for the
+ * frames to the store and back, or a marble string whose first frame is the moment of the call.
  *
- * `s`: the store runs the call. `r`: the response arrives. `#`: the call fails with `BackendUnavailableError`. Without an `s`, the
- * store runs a call with an `r` at once, and does not run the others.
+ * In a marble string, `s` is when the store runs the call, `r` is when the response arrives, and `#` is when the call
+ * fails with `BackendUnavailableError`. Without an `s`, the store runs the call at once if there is an `r`, and
+ * otherwise never.
  *
  * - `'--r'`: the store runs the call at once, and the response comes two frames later
  * - `'-s-r'`: the store runs the call after a frame, and the response comes after two more
@@ -20,10 +23,13 @@ import type { Verb } from './faulty-backend.ts'
  */
 export type Latency = string | { readonly request?: number; readonly reply?: number }
 
-/** The latency of each method of the driver. A list has one latency for each call, and the last applies to all later calls. */
+/**
+ * The simulated latency of each driver method, such as `{ claim: '--r' }`. An array gives one latency for each
+ * successive call, and its last entry applies to all later calls.
+ */
 export type Latencies = Partial<Record<Verb, Latency | readonly Latency[]>>
 
-/** When something happens to a call, in frames after it. */
+/** A parsed latency. Its times are in frames after the call was made. */
 export interface CallTiming {
   /** When the store runs the call. Absent if the call never reaches it. */
   readonly runsAt?: number
@@ -34,7 +40,7 @@ export interface CallTiming {
 
 const AT_ONCE: CallTiming = { runsAt: 0, endsAt: 0, fails: false }
 
-/** Returns the timing of the `nth` call, from 0. */
+/** Returns the timing for a method's `nth` call, counted from 0. */
 export function timingOf(latency: Latency | readonly Latency[] | undefined, nth: number): CallTiming {
   if (latency === undefined) return AT_ONCE
   if (isList(latency)) return timingOf(latency[Math.min(nth, latency.length - 1)], nth)

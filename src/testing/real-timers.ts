@@ -1,11 +1,15 @@
 /**
- * Notices that a marble test sets a real timer, for which virtual time does not wait.
+ * Detects that a marble test has started a real timer, for which virtual time does not wait. `virtual-time.ts` then
+ * adds a hint to the message of a failed assertion.
  */
 
-/** Kept here, because a test runner may replace it with a fake. */
+/** Captured at import, because a test runner may later replace `process.nextTick` with a fake. */
 const { nextTick } = process
 
-/** A look costs almost half as much as an empty frame, so a long test gets none after these. */
+/**
+ * The maximum number of checks per test. Each check costs almost half as much as an empty frame, so long tests stop
+ * checking.
+ */
 const MAX_LOOKS = 1_000
 
 const HINT =
@@ -21,8 +25,9 @@ export class RealTimers {
   }
 
   /**
-   * Looks whether the pending promise callbacks add a timer to Node's active resources. Call it in such a callback. No timer can fire
-   * meanwhile, so those of the test runner do not count.
+   * Checks whether the pending promise callbacks add a timer to Node's active resources, compared with `before`. Call
+   * it from a promise callback. No timer can fire before the check runs, so the test runner's own timers do not affect
+   * the count.
    */
   watch(before: readonly string[]): void {
     this.#looks += 1

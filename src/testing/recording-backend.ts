@@ -1,5 +1,7 @@
 /**
- * A memory backend that records the life of every claim in frames of virtual time, and answers with the latencies of a test.
+ * The backend behind a `TestQueue` (`test-queue.ts`). It wraps a memory backend, delays each call by the test's
+ * simulated latencies, and records in which frames each claim starts and ends, so that marble tests can assert on
+ * claims.
  */
 import { Observable, type SchedulerLike, Subject, type Subscription } from 'rxjs'
 import type {
@@ -19,18 +21,21 @@ import type { MemoryBackend } from '../sources/memory/backend.ts'
 import { type Call, type Verb, wrappedDriver } from './faulty-backend.ts'
 import { type CallTiming, type Latencies, timingOf } from './latency.ts'
 
-/** The life of a claim in the form of `expectSubscriptions`: from its grant to its end in the store. */
+/**
+ * The frames in which a claim was granted and in which it ended in the store. It has the shape of an RxJS subscription
+ * log, so you can pass it to `expectSubscriptions`.
+ */
 export interface ClaimWindow {
   subscribedFrame: number
   unsubscribedFrame: number
 }
 
-/** Called twice for each call of the driver: before the store runs it, and before it answers. */
+/** Called twice for each driver call: before the store runs it, and afterwards, before the response is returned. */
 export type CallListener = (phase: 'before' | 'after', verb: Verb) => void
 
 type LiveWindow = ClaimWindow & { token: string; leaseTimer: Subscription }
 
-/** Records how the claims of one queue ended. */
+/** Records the claims of one queue, and emits how each one was settled. */
 export class ClaimRecord {
   readonly acks = new Subject<string>()
   readonly requeues = new Subject<string>()
@@ -45,7 +50,7 @@ export class ClaimRecord {
   readonly #scheduler: SchedulerLike
   readonly #windows = new Map<string, ClaimWindow[]>()
   readonly #live = new Map<string, LiveWindow>()
-  /** The tokens of all claims so far. They show that an answer is a repeated one. */
+  /** The tokens of all claims so far, used to ignore a repeated response to a retried claim request. */
   readonly #tokens = new Set<string>()
   readonly #heldChanges = new Subject<number>()
 
@@ -57,7 +62,7 @@ export class ClaimRecord {
     })
   }
 
-  /** With `startAt`, the frame is not the time. */
+  /** The current frame. It differs from `scheduler.now()` if the test has a `startAt`. */
   get #frame(): number {
     return (this.#scheduler as { frame?: number }).frame ?? this.#scheduler.now()
   }
@@ -73,7 +78,7 @@ export class ClaimRecord {
     if (fresh.length === 0) return
     for (const claim of fresh) {
       this.#tokens.add(claim.token)
-      // The lease of the last claim may end in this frame, before its timer runs.
+      // Close the message's previous claim, whose lease may expire in this same frame, before its timer has run.
       this.#end(claim.id)
       const window: LiveWindow = {
         subscribedFrame: this.#frame,
@@ -97,10 +102,10 @@ export class ClaimRecord {
 
   settled(command: SettleCommand, { state }: SettleResult): void {
     if (state === 'stale' || state === 'refused') return
-    // A repeated settlement gets its first answer again, but its claim has ended before.
+    // Ignore a retried settlement. The store repeats its first result, but the claim has already ended.
     if (this.#live.get(command.id)?.token !== command.token) return
     this.#end(command.id)
-    // A move to another backend reaches the store as an ack.
+    // Use `settledAs`, because a dead letter that is moved to another backend reaches this store as an ack.
     const end = settledAs(state, command)
     if (end === 'acked') this.acks.next(command.id)
     else if (end === 'dead-lettered') this.dead.next(command.id)
@@ -113,14 +118,16 @@ export class ClaimRecord {
     this.onChange?.()
   }
 
-  /** Ends the claims that the store does not list any more, after a purge or a retry. */
+  /** After a `purge` or `retry` call, closes the claims of all messages that the store no longer lists as claimed. */
   keepOnly(left: readonly { readonly id: string }[]): void {
     const listed = new Set(left.map(({ id }) => id))
     for (const id of [...this.#live.keys()]) if (!listed.has(id)) this.#end(id)
     this.changed()
   }
 
-  /** Ends a claim when its lease ends. The store itself notices that only at its next call. */
+  /**
+   * Schedules the end of a claim for when its lease expires. The store itself notices the expiry only at its next call.
+   */
   #endLeaseAt(id: string, expiresAt: number): Subscription {
     const end = (): void => {
       this.#end(id)
@@ -139,7 +146,7 @@ export class ClaimRecord {
   }
 }
 
-/** Records an answer of the store to a request. */
+/** For each driver method, a function that records the store's response to a call. */
 type Notes = {
   readonly [V in Verb]?: (
     answer: Awaited<ReturnType<Required<QueueDriver>[V]>>,
@@ -147,7 +154,10 @@ type Notes = {
   ) => void
 }
 
-/** Wraps a memory backend in virtual time. */
+/**
+ * Wraps a memory backend, so that its calls take the given `latencies` in virtual time, and its claims are logged in
+ * `record`.
+ */
 export function recordingBackend(
   store: MemoryBackend,
   scheduler: SchedulerLike,
@@ -173,7 +183,8 @@ export function recordingBackend(
       const nth = made.get(verb) ?? 0
       made.set(verb, nth + 1)
       return travel(scheduler, timingOf(latencies[verb], nth), async () => {
-        // The listener may cancel the consumer. So it must not run inside the call that sends the request.
+        // Yield first, because the listener may shut down the consumer, and must not do so synchronously inside the
+        // consumer's own call.
         if (record.onStep) await undefined
         record.onStep?.('before', verb)
         const reply = run()
@@ -196,19 +207,22 @@ export function recordingBackend(
   }
 }
 
-/** Runs a call in the store and answers the caller, each in the frame of its timing. */
+/**
+ * Simulates the network for one call: runs it in the store after `runsAt` frames, and responds or fails after `endsAt`
+ * frames.
+ */
 async function travel<T>(
   scheduler: SchedulerLike,
   { runsAt, endsAt, fails }: CallTiming,
   run: () => Promise<T>,
 ): Promise<T> {
-  /** Waits for so many frames, or for ever without a number. */
+  /** Resolves after `count` frames, or never if `count` is `undefined`. */
   const frames = (count: number | undefined) =>
     new Promise<void>((resolve) => {
       if (count !== undefined) scheduler.schedule(() => resolve(), count)
     })
   const answer = runsAt === 0 ? run() : frames(runsAt).then(run)
-  // If the answer is lost, nobody else handles its error.
+  // Prevent an unhandled rejection, because the caller never awaits a response that is simulated as lost.
   answer.catch(() => {})
   if (endsAt !== 0) await frames(endsAt)
   if (fails)

@@ -1,7 +1,9 @@
 /**
- * Objects that Millrace hands to a program, for tests that call the program without a store.
+ * Public factories for fakes of the objects that Millrace passes to user code: a `Delivery`, a workflow's `Run`, and a
+ * `RunStatus`. Users call them to unit-test a handler or a workflow function without a store.
  *
- * An object that a test writes by hand lacks the members of a later version. These functions fill in all that the test leaves out.
+ * A hand-written fake would lack the members that a later version adds. These functions fill in every member that the
+ * test leaves out.
  */
 import type { Delivery, Settlement } from '../contract/api/delivery.ts'
 import { UnsupportedError } from '../contract/errors/errors.ts'
@@ -9,8 +11,10 @@ import type { RunStatus } from '../workflow/reading/status.ts'
 import type { Closure, Run } from '../workflow/run.ts'
 
 /**
- * A fake of the first delivery of a message. Its first settlement resolves to `'settled'`, and `advance` sets its `cursor`. Nothing is
- * stored.
+ * Creates a fake `Delivery`, for unit-testing a handler without a queue. It looks like the first delivery of a message,
+ * and `members` overrides any of its fields or methods.
+ *
+ * The first call of a method such as `ack()` resolves to `'settled'`, and `advance()` sets `cursor`. Nothing is stored.
  *
  * @example
  * ```ts
@@ -62,10 +66,12 @@ export function testDelivery<T>(payload: T, members: Partial<Omit<Delivery<T>, '
 }
 
 /**
- * A fake run that calls each closure once, skips sleeps, runs no undo, and returns true from each `changed`.
+ * Creates a fake `Run`, for unit-testing a workflow function without a store. It calls each `run.do` callback once,
+ * skips sleeps, runs no undo, and returns true from `run.changed()`.
  *
- * A call that needs a result from outside rejects with `UnsupportedError`, unless `members` has that call: `step`, `map`,
- * `mapSettled`, `waitFor`, `receive` and `restart`. To test retries, undos or replays, run the workflow on `memoryBackend()`.
+ * The methods that need an outside result reject with `UnsupportedError`, unless you provide them in `members`: `step`,
+ * `map`, `mapSettled`, `waitFor`, `receive` and `restart`. To test retries, undos or replays, run the real workflow on
+ * `memoryBackend()`.
  *
  * @example
  * ```ts
@@ -109,7 +115,9 @@ export function testRun(members: Partial<Run> = {}): Run {
 }
 
 /**
- * The status of a run that has no steps. It is also a `RunSummary`. With an `end`, the run has the state of that end.
+ * Creates a fake `RunStatus`, for testing code that displays or inspects workflow runs. You can also use it as a
+ * `RunSummary`. By default the run is `'running'`, and has no steps. If you pass an `end`, the run's `state` is taken
+ * from it.
  *
  * @example
  * ```ts

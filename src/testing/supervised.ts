@@ -1,18 +1,19 @@
 /**
- * Makes a test fail although its `await` was forgotten.
+ * Makes a test fail even if its author forgot to `await` the result of `marbles`, `cancelSweep` or `crashSweep`. Those
+ * functions wrap their promise with `supervised`, which registers a hook in the test runner that waits for it.
  *
- * An unhandled rejection is not enough: a runner may end its worker after the last test, before the rejection comes. Virtual time
- * is also global, so it would run on into the next test. Therefore the runner's current test waits for the run in a hook.
+ * An unhandled rejection would not be enough, because a runner may terminate its worker after the last test, before the
+ * rejection happens. Virtual time is also global, so it would keep running during the next test.
  */
 import { executionAsyncResource } from 'node:async_hooks'
 
 type Hook = () => Promise<void>
 
-/** What the runners put on `globalThis`. */
+/** The globals by which each test runner is detected and hooked into. */
 interface Runners {
   readonly __vitest_index__?: { onTestFinished(hook: Hook): void }
   readonly [JEST_HANDLERS]?: JestHandler[]
-  /** These two show Mocha, in its styles BDD and TDD. */
+  /** `specify` reveals Mocha's BDD interface, and `suiteTeardown` its TDD interface. */
   readonly specify?: unknown
   readonly suiteTeardown?: unknown
   readonly afterEach?: AddMochaHook
@@ -27,11 +28,14 @@ type AddMochaHook = (
   hook: (this: { timeout(ms: number): void; test: { error(error: unknown): void } }) => unknown,
 ) => void
 
-/** Jest 30 awaits each function of this list at each event of its run. */
+/** The key of a global list of event handlers, which Jest 30 awaits at each event of a test run. */
 const JEST_HANDLERS: unique symbol = Symbol.for('EVENT_HANDLERS')
 const JEST_ENDS = ['test_fn_success', 'test_fn_failure', 'run_finish']
 
-/** A promise that knows whether the caller has used it. `await` calls `then` only on a subclass of `Promise`. */
+/**
+ * A promise that records whether the caller has awaited it or called `then`. It must be a subclass, because `await`
+ * does not call `then` on a native `Promise`.
+ */
 class WatchedPromise<T> extends Promise<T> {
   static override readonly [Symbol.species] = Promise
   isUsed = false
@@ -47,12 +51,13 @@ class WatchedPromise<T> extends Promise<T> {
 }
 
 /**
- * Settles as `run` does. If the caller ignores a rejection, the current test of Vitest, Jest, Mocha or `node:test` fails with it.
- * Anywhere else it is an unhandled rejection.
+ * Returns a promise that settles like `run`. If the caller ignores it and it rejects, the current test in Vitest, Jest,
+ * Mocha or `node:test` fails with that error. In other environments, it is an unhandled rejection.
  */
 export function supervised<T>(run: Promise<T>): Promise<T> {
   const result = new WatchedPromise<T>((resolve) => resolve(run))
-  // A hook reports the error, so Node must not report it a second time.
+  // Marks the promise as handled without setting `isUsed`. A hook reports the error, so Node must not also report an
+  // unhandled rejection.
   const silence = (): void => void Promise.prototype.then.call(result, undefined, () => {})
   const waitForRun: Hook = async () => {
     silence()
@@ -60,7 +65,8 @@ export function supervised<T>(run: Promise<T>): Promise<T> {
       if (!result.isUsed) throw error
     })
   }
-  // The hooks of Jest and Mocha stay for all later tests. So only a promise that no `await` has used gets one.
+  // In Jest and Mocha, a hook stays registered for all later tests. So add one only if the promise has not been
+  // awaited.
   const addLateHook = (): void => {
     if (result.isUsed) return
     if (addHookToJest(waitForRun)) silence()
@@ -72,14 +78,15 @@ export function supervised<T>(run: Promise<T>): Promise<T> {
   return result
 }
 
-/** Resolves after an `await` in the caller has called `then`, which takes one microtask. */
+/** Resolves late enough for an `await` in the caller to have called `then`, which happens one microtask later. */
 function afterAwait(): Promise<void> {
   return Promise.resolve().then()
 }
 
-/** Lets the current test of `node:test` or Vitest run a hook at its end. False if there is no such test. */
+/** Registers a hook at the end of the current `node:test` or Vitest test. Returns false if no such test is running. */
 function addHookToTest(hook: Hook): boolean {
-  // Outside of its tests, a hook of `node:test` would start the runner, which then prints a report.
+  // Check that a `node:test` test is running. Otherwise registering a hook would start that runner, which then prints a
+  // report.
   if (executionAsyncResource().constructor?.name === 'Test') {
     process.getBuiltinModule('node:test').after(hook)
     return true
@@ -89,12 +96,15 @@ function addHookToTest(hook: Hook): boolean {
     vitest?.onTestFinished(hook)
     return vitest !== undefined
   } catch {
-    // Vitest runs no test now, but `beforeAll`, say.
+    // Vitest throws if no test is running, for example inside `beforeAll`.
     return false
   }
 }
 
-/** Lets Jest run a hook once, when the next test function or the whole file has ended. False in another runner. */
+/**
+ * Makes Jest run a hook once, when the next test function or the whole file finishes. Returns false if the runner is
+ * not Jest.
+ */
 function addHookToJest(hook: Hook): boolean {
   const hooks = [hook]
   const handlers = (globalThis as Runners)[JEST_HANDLERS]
@@ -105,7 +115,10 @@ function addHookToJest(hook: Hook): boolean {
   return handlers !== undefined
 }
 
-/** Lets Mocha run a hook once, after the next test that ends. There may be none, as in an `after`. */
+/**
+ * Makes Mocha run a hook once, after the next test that finishes. The hook never runs if no test follows, as when
+ * called from `after`.
+ */
 function addHookToMocha(hook: Hook): void {
   const hooks = [hook]
   const { specify, afterEach, suiteTeardown, teardown } = globalThis as Runners
@@ -113,7 +126,7 @@ function addHookToMocha(hook: Hook): void {
   add?.(function () {
     this.timeout(0)
     const due = hooks.pop()
-    // If the hook itself failed, Mocha would skip all later tests.
+    // Fail the test instead of the hook, because Mocha skips all later tests after a failed hook.
     return due?.().catch((error) => this.test.error(error))
   })
 }

@@ -1,19 +1,22 @@
 /**
- * Chooses the frames in which a cancel sweep stops, and leaves out those in which a stop would change nothing but the time.
+ * Chooses the frames in which `cancelSweep` (`cancel-sweep.ts`) triggers a shutdown. It uses bisection to skip frames
+ * in which a shutdown would behave the same as in its neighbours.
  *
- * Take the stops in two frames. Say the same timers fire in the same order after both, each in its own fixed frame or at its own fixed
- * distance from the stop. Then no timer passes another while the stop moves from one frame to the other, so each stop in between plays alike.
- * Otherwise the sweep also stops in the middle, and looks at both halves.
+ * Compare the shutdowns in two frames. Suppose that the same timers fire in the same order in both runs, each either in
+ * a fixed frame or at a fixed distance from the shutdown. Then no timer overtakes another for any shutdown in between,
+ * so those frames can be skipped. Otherwise the sweep also tests the middle frame, and examines both halves.
  */
 import { VirtualTime } from './virtual-time.ts'
 
-/** Something that has happened in a run. */
+/** One entry in the log of a run: a group of timers that fired, a driver call, or a source event. */
 export interface Moment {
   readonly frame: number
   readonly what: string
 }
 
-/** Notes which timers fire together, and when. A timer is known by the number of those that were set before it. */
+/**
+ * Virtual time that logs which timers fire together, and in which frame. A timer is identified by its creation index.
+ */
 export class TracedTime extends VirtualTime {
   readonly moments: Moment[] = []
 
@@ -30,12 +33,15 @@ export class TracedTime extends VirtualTime {
 
 type Stop = { readonly frame: number } & PromiseSettledResult<readonly Moment[]>
 
-/** `stopIn` resolves to all that happens with a stop in that frame. Rejects with the error of the earliest frame. */
+/**
+ * Calls `stopIn` for the frames from 0 to `last` that need testing. `stopIn` runs the scenario with a shutdown in that
+ * frame, and resolves to its log. If several frames fail, rejects with the error of the earliest.
+ */
 export async function sweepFrames(last: number, stopIn: (frame: number) => Promise<readonly Moment[]>): Promise<void> {
   const play = async (frame: number): Promise<Stop> => ({ frame, ...(await Promise.allSettled([stopIn(frame)]))[0] })
 
   let passed = { frame: 0, value: await stopIn(0) }
-  /** The stops after `passed` that were played. The earliest comes last. */
+  /** A stack of the runs that were already made for frames after `passed`, with the earliest frame on top. */
   const later = last > 0 ? [await play(last)] : []
   for (let next = later.at(-1); next; next = later.at(-1)) {
     const distance = next.frame - passed.frame

@@ -1,5 +1,6 @@
 /**
- * Chooses the warnings that a cancel sweep prints. A sweep has hundreds of runs, and each would repeat the same warnings.
+ * Filters the warnings that `cancelSweep` prints. A sweep runs the same scenario hundreds of times, and each run would
+ * otherwise repeat the same warnings.
  */
 import type { MillraceWarning } from '../contract/monitoring/events.ts'
 import { emitWarning } from '../engine/observe/events.ts'
@@ -7,8 +8,9 @@ import { emitWarning } from '../engine/observe/events.ts'
 const OF_FAILURES: ReadonlySet<string> = new Set(['MILLRACE_FAILED', 'MILLRACE_DEAD_LETTER'])
 
 /**
- * Returns the `onWarning` for all runs of one sweep. It prints each kind of warning once. It prints nothing for a failure that
- * `mayFail` allows, or for a cut, which the sweep causes and judges itself.
+ * Returns an `onWarning` callback for all runs of one sweep, which prints each kind of warning once. It suppresses
+ * warnings for failures that `mayFail` allows. It also suppresses `results-cut` warnings, because the sweep causes and
+ * checks those interruptions itself.
  */
 export function warnOnce(mayFail: (id: string) => boolean | undefined): (warning: MillraceWarning) => void {
   const printed = new Set<string>()

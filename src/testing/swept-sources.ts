@@ -1,5 +1,6 @@
 /**
- * The sources of one run of a cancel sweep: the one that the sweep gives to its scenario, and those that the scenario opens itself.
+ * Tracks all sources in one run of `cancelSweep`: the source that the sweep passes to the scenario (`given`), and any
+ * that the scenario opens itself. `cancel-sweep.ts` uses it to observe their events, and to stop them all.
  */
 
 import { Subject } from 'rxjs'
@@ -33,7 +34,7 @@ export class SweptSources<T> {
     return this.#all.flatMap(({ consumers }) => [...consumers])
   }
 
-  /** The scenario reads the given source, and no other. So a stop of that source reaches all its claims. */
+  /** True if the scenario reads only the `given` source, so that stopping that source releases all claims. */
   get isOnlyGivenRead(): boolean {
     return this.#all.length === 1 && (this.#hasGivenSpoken || this.consumers.length > 0)
   }

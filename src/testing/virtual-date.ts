@@ -1,8 +1,9 @@
 /**
- * Lets `Date` and `Temporal.Now` show another time than the system's.
+ * Replaces the global `Date` and `Temporal.Now`, so that they show a virtual time instead of the system time. `marbles`
+ * uses it for its `startAt` option, and `crashSweep` uses it in every case.
  */
 
-/** Replaces both, until the returned function is called. */
+/** Makes `Date` and `Temporal.Now` read the time from `now`. Returns a function that restores them. */
 export function useVirtualDate(now: () => number): () => void {
   const RealDate = Date
   globalThis.Date = new Proxy(RealDate, {
@@ -16,9 +17,12 @@ export function useVirtualDate(now: () => number): () => void {
   }
 }
 
-/** `Temporal.Now` reads the system's clock, and never calls `Date`. Returns the function that undoes it. */
+/**
+ * Patches `Temporal.Now` separately, because it reads the system clock without calling `Date`. Returns a function that
+ * restores it.
+ */
 function setTemporalNow(now: () => number): () => void {
-  // Some builds of Node lack it.
+  // Some builds of Node have no `Temporal`.
   if (typeof Temporal === 'undefined') return () => {}
   const real = Object.getOwnPropertyDescriptors(Temporal.Now)
   const instant = () => Temporal.Instant.fromEpochMilliseconds(Math.floor(now()))

@@ -1,46 +1,56 @@
-/** The fixture that an adapter's author gives to `brokerConformance`, and the probe with which the scenarios read a queue. */
+/**
+ * Declares `BrokerFixture`, which an adapter's author passes to `brokerConformance`. Also defines `Probe`, the helper
+ * with which the suite's scenarios receive messages from that fixture.
+ */
 import { ok } from 'node:assert'
 import { checkMessages } from '../../broker/answers.ts'
 import type { Broker, BrokerMessage } from '../../broker/broker.ts'
 import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.ts'
 
-/** A message as a producer in any language may send it. */
+/**
+ * An unusual message, such as a producer in another language might send. `brokerConformance` passes it to your
+ * fixture's `sendOdd`.
+ */
 export interface OddMessage {
   readonly bytes: Uint8Array
-  /** Leave it out if the broker chooses the ids, or drops a message whose id it knows. */
+  /** The message's id. Do not send it if the broker assigns ids itself, or if it drops messages with a duplicate id. */
   readonly id?: string
   readonly key?: string
   readonly headers?: Readonly<Record<string, string>>
 }
 
 export interface BrokerAddress {
-  /** Default `'127.0.0.1'`. */
+  /** The broker's host name or IP address. Default `'127.0.0.1'`. */
   readonly host?: string
   readonly port: number
 }
 
-/** An adapter on an empty queue of its own. */
+/**
+ * What `brokerConformance` needs for one test: your adapter, connected to a new and empty queue, and a way to send
+ * messages to that queue.
+ */
 export interface BrokerFixture {
   readonly broker: Broker
-  /** Puts a message with this body into the queue. The body is JSON. May be async. */
+  /** Sends a message with this JSON text as its body to the queue. May be async. */
   send(body: string): unknown
   /**
-   * For the option `oddMessages`. Puts a message into the queue, with those of its fields that the broker has. Returns `false` if the
-   * broker or its client refuses the message. May be async.
+   * Sends an unusual message to the queue. Required with the `oddMessages` option. Leave out the fields that your
+   * broker does not support. Return `false` if the broker or its client rejects the message. May be async.
    */
   sendOdd?(message: OddMessage): unknown
-  /** Runs after the test. May be async. */
+  /** Cleans up after the test, for example by deleting the queue. May be async. */
   close?(): unknown
 }
 
-/** A probe polls so many times in one span. */
+/** How many times a `Probe` polls the adapter during one `spanMs`. */
 const POLLS = 20
 
 /**
- * Receives one message at a time. Its waits are measured in spans, and a span is the lease of the tests that wait for one.
+ * A test helper that receives one message at a time from the adapter. It measures its waits in *spans*, where one span
+ * is the suite's `leaseMs` option.
  *
- * The machine may stand still for longer than a lease. So the probe counts its polls, and blames the adapter for a message only if
- * that message has come too early by the wall clock.
+ * The test machine may stall for longer than a lease. So a wait for a message times out after a number of polls, not
+ * after a duration. And a message counts as too early only if the wall clock confirms it.
  */
 export class Probe {
   readonly fixture: BrokerFixture
@@ -78,12 +88,14 @@ export class Probe {
     return message
   }
 
-  /** Resolves to the first message that comes within so many spans. */
+  /** Polls for the given number of spans. Resolves to the first message, or to `undefined` if none arrives. */
   watch(spans: number): Promise<BrokerMessage | undefined> {
     return this.#poll(this.begin(spans))
   }
 
-  /** Begins a time of so many spans. The returned function tells whether that time still lasts. */
+  /**
+   * Starts a countdown of the given number of spans. The returned function returns true until that time has elapsed.
+   */
   begin(spans: number): () => boolean {
     const endsAt = Date.now() + spans * this.spanMs
     return () => Date.now() < endsAt

@@ -1,8 +1,10 @@
 /**
- * The scenarios in which a whole source meets what happens in production. They judge effects: each message is handled once, in its
- * first delivery.
+ * The scenarios of `brokerConformance` (`conformance.ts`) that test an adapter under production troubles: a slow
+ * reader, unusual messages, a blocked event loop and a bad network. They check the result, which is usually that each
+ * message is handled once, in its first delivery.
  *
- * Their leases outlast the test. So a message that an adapter has dropped never comes back, and the test fails.
+ * They use a lease that is longer than the test. A message that the adapter has dropped is therefore never redelivered,
+ * and the test fails.
  */
 import { deepStrictEqual, ok } from 'node:assert'
 import { type BrokerSourceOptions, brokerSource } from '../../broker/source.ts'
@@ -22,9 +24,12 @@ import type { OddMessage, Probe } from './fixture.ts'
 import { BODY_BYTES, type Link } from './link.ts'
 
 export const LONG_LEASE_MS = 120_000
-/** How long a scenario waits for what must happen. Only a test that fails takes so long. */
+/** How long a scenario waits for an expected event. Only a failing test waits this long. */
 const PATIENCE_MS = 20_000
-/** Longer than the time after which a client may give a request up, if it counts from the start of the request. */
+/**
+ * How long a simulated network problem lasts. It is long enough to trigger a client timeout that counts from the start
+ * of the request.
+ */
 const TROUBLE_MS = 3_000
 
 const text = (body: string): Uint8Array => new TextEncoder().encode(body)
@@ -63,7 +68,8 @@ export async function movesUndecodableBodies(probe: Probe): Promise<void> {
 }
 
 export async function waitsForSlowReader(probe: Probe, pauseMs: number): Promise<void> {
-  // An adapter may subscribe, or leave a request open, for more messages than the next call wants.
+  // First request four messages from the empty queue. An adapter may then subscribe, or leave a request open, for more
+  // messages than the later calls want.
   const terms = { leaseMs: LONG_LEASE_MS, waitMs: 0, lanes: 4, signal: probe.signal }
   deepStrictEqual(await probe.broker.receive(4, terms), [])
   const bodies = await sendNumbers(probe, 3)
@@ -99,7 +105,8 @@ export async function outlastsBlockedEventLoop(probe: Probe, blockMs: number): P
   const block = async (delivery: Delivery<unknown>): Promise<void> => {
     worker.handle(delivery)
     if (delivery.payload !== 0) return
-    // The other lane has asked by then, and its answer comes while the loop is blocked.
+    // Wait until the second concurrency slot has requested a message, so that the response arrives while the event loop
+    // is blocked.
     await sleep(clock, 100)
     const sending = probe.fixture.send('1')
     await clock.yieldToEventLoop()
@@ -128,13 +135,14 @@ export async function stopsOverSlowLink(probe: Probe, link: Link): Promise<void>
   await worker.runUntil(probe, () => clock.now() >= stopsAt)
   link.heal()
   await worker.runUntil(probe, () => worker.count >= bodies.length)
-  // The stop has cost some of them a delivery.
+  // Do not check the delivery counts, because the shutdown has released some messages.
   deepStrictEqual(worker.payloads, bodies)
 }
 
 export async function outlastsHungRequest(probe: Probe, link: Link): Promise<void> {
   const bodies = await sendNumbers(probe, 40, BODY_BYTES)
-  // An adapter may send several requests at once only when it has seen a backlog.
+  // Let some messages through before the hang, because an adapter may start concurrent requests only after it has seen
+  // a backlog.
   const hang = link.hangAfter(14)
   const worker = new Worker()
   const hanging = async (): Promise<void> => {
@@ -155,7 +163,7 @@ export async function outlastsHungRequest(probe: Probe, link: Link): Promise<voi
   worker.expectEachOnce(bodies)
 }
 
-/** Notes the payloads that it gets. */
+/** A test handler that records the payloads that it receives, and which of them were redelivered. */
 class Worker {
   readonly #payloads: string[] = []
   readonly #repeated: string[] = []
@@ -190,7 +198,10 @@ function sourceOf<T = unknown>({ broker }: Probe, options: BrokerSourceOptions<T
   return brokerSource('conformance', broker, { leaseMs: LONG_LEASE_MS, onWarning: () => {}, ...options })
 }
 
-/** Sends the numbers from 0, each padded with spaces to `size` bytes. */
+/**
+ * Sends `count` messages with the bodies 0, 1, 2 and so on, each padded with spaces to `size` bytes. Returns the
+ * unpadded bodies.
+ */
 async function sendNumbers({ fixture }: Probe, count: number, size = 0): Promise<string[]> {
   const bodies = Array.from({ length: count }, (_, number) => String(number))
   for (const body of bodies) await fixture.send(body.padEnd(size))
@@ -204,7 +215,10 @@ async function sendOverSlowLink(probe: Probe, link: Link): Promise<string[]> {
   return bodies
 }
 
-/** Runs a sink, and stops it when `isDone`. Rejects with the error of the sink, and if the stop has left a claim. */
+/**
+ * Runs a sink, and shuts it down when `isDone` returns true. Rejects if the sink fails, or if the shutdown leaves a
+ * message claimed.
+ */
 async function runUntil(isDone: () => unknown, sink: (signal: AbortSignal) => Promise<Summary>): Promise<void> {
   const stop = new AbortController()
   const running = sink(stop.signal)

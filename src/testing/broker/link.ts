@@ -1,21 +1,30 @@
-/** A TCP proxy between a client and its broker, which delays what the broker sends. It never drops or reorders a byte. */
+/**
+ * A TCP proxy that `brokerConformance` puts between an adapter and its broker, to simulate a slow network or a hanging
+ * connection. It delays the data that the broker sends, and never drops or reorders a byte.
+ */
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { REAL_CLOCK as clock, sleep } from '../../contract/runtime/clock.ts'
 import type { BrokerAddress } from './fixture.ts'
 
-/** A slow link passes an answer on in pieces, as a network does. */
+/**
+ * The proxy forwards a response in pieces of this size, so that a slow response arrives gradually, as on a real
+ * network.
+ */
 const PIECE_BYTES = 16_384
 
-/** A chunk of this size carries a body, and no mere sign of life. */
+/** A chunk of at least this size is assumed to carry a message body, and not just a heartbeat. */
 export const BODY_BYTES = 4_000
 
-/** After so many bodies, the connection that carries the next one stands still. */
+/**
+ * Simulates one hanging connection. After a given number of message bodies, the connection that carries the next body
+ * stalls until `ended` resolves.
+ */
 class Hang {
   readonly began = Promise.withResolvers<void>()
   readonly ended = Promise.withResolvers<void>()
   connection: Socket | undefined
-  /** Since then, a body has passed on another connection. */
+  /** True if a message body has passed on another connection since the hang began. */
   hasOthers = false
   #bytesLeft: number
 
@@ -40,14 +49,14 @@ export class Link {
   readonly #server = createServer({ noDelay: true }, (client) => this.#connect(client))
   readonly #sockets = new Set<Socket>()
   #hang: Hang | undefined
-  /** When the link has carried all pieces so far. All connections share its rate. */
+  /** When the simulated network will have transmitted all pieces so far. All connections share its bandwidth. */
   #freeAt = 0
 
   constructor(target: BrokerAddress) {
     this.target = target
   }
 
-  /** Fulfils with the port, on 127.0.0.1. */
+  /** Starts the proxy on 127.0.0.1, and resolves to its port. */
   async listen(): Promise<number> {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening')
     return (this.#server.address() as AddressInfo).port

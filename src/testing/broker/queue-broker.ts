@@ -1,4 +1,7 @@
-/** Shows a test queue as a broker, so that marbles and sweeps can watch a broker source from the side of the store. */
+/**
+ * Implements the `Broker` interface on top of an in-memory test queue. `test-queue.ts` uses it for the `broker` option,
+ * so that marble tests and cancel sweeps can run a `brokerSource`, and still observe its claims in the store.
+ */
 import type { Broker, DeliveryLimit } from '../../broker/broker.ts'
 import type { Claim, ClaimReply } from '../../contract/driver/driver.ts'
 import { SettlementUnknownError } from '../../contract/errors/errors.ts'
@@ -20,7 +23,11 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
   const settle = async ({ id, token }: Claim, command: Command): Promise<boolean> =>
     (await queue.settlements.settle({ ...command, id, token }).catch(asOutage)).state !== 'stale'
 
-  /** Ends a message that has gone back after its last delivery. The store deletes a cancelled message when its claim ends. */
+  /**
+   * Simulates the broker's delivery limit for a message that has had its last delivery: dead-letters it with
+   * `keepsMessage`, and otherwise deletes it. Deleting works by cancelling the message, which the store then removes
+   * when its claim ends.
+   */
   async function giveUp(receipt: Claim, command: Command): Promise<boolean> {
     const reason = `the broker has delivered the message ${lastDelivery} times`
     if (limit?.keepsMessage) return settle(receipt, { kind: 'dead-letter', reason })
@@ -29,13 +36,19 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
     return settle(receipt, command)
   }
 
-  /** A lease may end on the last delivery too. */
+  /**
+   * Removes the claimed messages that are past the delivery limit. That happens if the lease of a message's last
+   * delivery has expired.
+   */
   async function withinLimit(claims: readonly Claim[]): Promise<readonly Claim[]> {
     await Promise.all(claims.map((each) => each.deliveryCount > lastDelivery && giveUp(each, RELEASE)))
     return claims.filter(({ deliveryCount }) => deliveryCount <= lastDelivery)
   }
 
-  /** Claims, and waits for a reason to claim again if the queue is empty. */
+  /**
+   * Claims once. If the queue is empty, waits until a message may be available, `endsAt` is reached or the signal
+   * aborts, and then returns no claims.
+   */
   async function claimOrWait(
     max: number,
     leaseMs: number,
@@ -80,7 +93,10 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
   }
 }
 
-/** A real client reports an outage. The source would take another error of Millrace for a refusal, and end. */
+/**
+ * Unwraps a `SettlementUnknownError` to its cause, so that it counts as an outage, as it would with a real client. A
+ * broker source would treat the wrapper as a permanent refusal, and fail.
+ */
 function asOutage(error: unknown): never {
   throw error instanceof SettlementUnknownError ? error.cause : error
 }

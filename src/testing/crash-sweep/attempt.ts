@@ -1,5 +1,7 @@
 /**
- * One attempt of a closure or of a task's handler, with its points: before it, around each of its effects, and after it.
+ * Wraps one attempt of a `run.do` callback or a task handler during a crash sweep. `worker.ts` creates an `Attempt` for
+ * each call. It defines the points at which the sweep can inject a fault: before the attempt, before and after each of
+ * its effects, and after the attempt.
  */
 
 import { partsOfStep } from '../../contract/reserved/names.ts'
@@ -10,15 +12,21 @@ import type { Way } from './plan.ts'
 
 export const WORKFLOW_NAME = 'crash-sweep'
 
-/** The worker of an attempt. */
+/** What an `Attempt` needs from the simulated worker that runs it. */
 export interface AttemptHost {
   readonly clock: Clock
-  /** Rejects if the sweep fails the step at this point. Never settles if the worker is dead. */
+  /**
+   * Reports that the attempt has reached a point, where the sweep may inject a fault. Rejects if the sweep fails the
+   * step here. Never settles if the worker has crashed.
+   */
   pass(point: string, ways: readonly Way[], attempt: Attempt): Promise<void>
   report(mistake: Mistake): void
 }
 
-/** The name of a step in findings: `ship`, `ship[1]` for the second input of a map, and `pay/charge` in the child workflow `pay`. */
+/**
+ * Returns the name of a step as findings show it: `ship`, `ship[1]` for the second input of a map, or `pay/charge` for
+ * a step of the child workflow `pay`.
+ */
 export function stepOf(id: string): string {
   const { workflow, step, index } = partsOfStep(id)
   return stepIn(workflow, index > 0 ? `${step}[${index}]` : step)
@@ -33,11 +41,14 @@ export class Attempt {
   readonly id: string
   readonly isUndo: boolean
   readonly step: string
-  /** How the code under test has ended. */
+  /** Whether the user's code has returned or thrown. `undefined` while it is running. */
   end: 'returned' | { readonly error: unknown } | undefined
-  /** A disturbance came before the end, so the attempt may have done only a part of its work. */
+  /** True if the sweep injected a fault before the attempt finished, so it may have done only part of its work. */
   isInterrupted = false
-  /** The number of the effect that has happened, and whose answer the sweep has turned into a failure. */
+  /**
+   * The number of the effect after which the sweep failed the step, to simulate a lost response. That effect did
+   * happen.
+   */
   failedEffect: number | undefined
   #effects = 0
   #lastTimerAt = 0
@@ -49,7 +60,7 @@ export class Attempt {
     this.step = stepOf(id)
   }
 
-  /** The attempt has done all its work. */
+  /** True if the attempt returned without being interrupted, and so has done all its work. */
   get isComplete(): boolean {
     return this.end === 'returned' && !this.isInterrupted
   }
@@ -70,7 +81,7 @@ export class Attempt {
 
   async aroundEffect<R>(apply: (number: number) => Promise<R>): Promise<R> {
     const number = ++this.#effects
-    // A failure before the first effect would equal the failure before the step.
+    // Do not inject a failure before the first effect, because that is the same as a failure before the step.
     await this.#pass(`before effect ${number} of`, number > 1 ? ['fail'] : [])
     const result = await apply(number)
     try {
@@ -90,7 +101,11 @@ export class Attempt {
     this.#lastTimerAt = Math.max(this.#lastTimerAt, this.host.clock.now() + delayMs)
   }
 
-  /** A real timer may only guard a call. So the attempt is stuck only if it outlasts its virtual timers. */
+  /**
+   * Called when the attempt starts a real timer or real I/O, for which virtual time does not wait. Reports a mistake
+   * only if the attempt is still running after all its virtual timers have fired, because a real timer may be just a
+   * timeout guard.
+   */
   onRealWait(type: string, resource: { hasRef?(): boolean }): void {
     const { clock } = this.host
     const checkLater = (): void => void clock.after(Math.max(0, this.#lastTimerAt - clock.now()) + 1, check)
@@ -102,7 +117,10 @@ export class Attempt {
     inBackground(checkLater)
   }
 
-  /** No code can make up for an undo that fails, and a cancel does not reach an undo. */
+  /**
+   * Passes a point. An undo is never failed or cancelled, because no user code can recover from a failed undo, and a
+   * cancel does not affect undos.
+   */
   #pass(point: string, ways: readonly Way[]): Promise<void> {
     return this.host.pass(`${point} step "${this.step}"`, this.isUndo ? [] : ways, this)
   }

@@ -1,23 +1,36 @@
 /**
- * The mistakes that a sweep finds, and the error that lists them.
+ * Declares `CrashFinding`, the description of one mistake that `crashSweep` has found in a workflow. Also builds the
+ * `AssertionError` with which `crash-sweep.ts` reports all findings.
  */
 import { AssertionError } from 'node:assert'
 import { inspect } from 'node:util'
 
 export interface CrashFinding {
   /**
-   * - `'replay'`: with the same results of its steps, the function has made another call, or has ended in another way.
-   * - `'twice'`: a step has run again, and was not idempotent. Or an effect with `undoneBy` has taken the place of one that
-   *   happened although its step failed, or shares its key with another.
-   * - `'undo'`: the run has failed or was cancelled, and an effect has stayed or an undo has failed.
-   * - `'stuck'`: the sweep cannot continue. The run does not end, it differs from case to case, or a step waits for real time.
-   * - `'check'`: your `check` or your `outside` has thrown, the undisturbed run has failed, or a result could not be stored.
+   * The kind of mistake:
+   *
+   * - `'replay'`: the workflow function is not deterministic. Given the same step results, it made a different call, or
+   *   returned or threw something different.
+   * - `'twice'`: a step ran again, and was not idempotent. Also used for two mistakes with `undoneBy` effects: a
+   *   fallback effect followed an effect that happened although its step failed, or two effects share an idempotency
+   *   key.
+   * - `'undo'`: the run failed or was cancelled, and an effect was not undone, or an undo failed.
+   * - `'stuck'`: the sweep cannot continue, because the run never ends, behaves differently from case to case, or has a
+   *   step that waits for real time.
+   * - `'check'`: your `check` or `outside` callback threw, the run failed without any injected fault, or a result could
+   *   not be stored.
    */
   readonly kind: 'replay' | 'twice' | 'undo' | 'stuck' | 'check'
-  /** The step at fault, or else the step at which the sweep disturbed the run. `pay/charge` is a step of the child workflow `pay`. */
+  /**
+   * The step at fault, or else the step at which the sweep injected its fault. A name such as `pay/charge` means the
+   * step `charge` of the child workflow `pay`.
+   */
   readonly step: string | undefined
   readonly message: string
-  /** The first case that shows the mistake. Pass it as the option `only`. */
+  /**
+   * The name of the first case that shows the mistake. Pass it to `crashSweep` as the `only` option to run just that
+   * case.
+   */
   readonly only: string
   /** The error that your code has thrown. */
   readonly cause?: unknown
@@ -32,7 +45,10 @@ export function errorOf(findings: readonly CrashFinding[], failed: number, cases
   return Object.assign(new AssertionError({ message }), { findings }, cause === undefined ? {} : { cause })
 }
 
-/** Shows a whole value on one line. The text also serves as a copy that later changes of the value do not reach. */
+/**
+ * Formats a value on one line, without truncation. The string also serves as a snapshot, which later mutations of the
+ * value cannot change.
+ */
 export function show(value: unknown): string {
   const whole = { depth: null, maxArrayLength: null, maxStringLength: null }
   return inspect(value, { ...whole, breakLength: Number.POSITIVE_INFINITY, compact: true })

@@ -1,5 +1,7 @@
 /**
- * A backend as one process sees it. After the death of the process no call leaves, and no answer, hint or timer arrives.
+ * Wraps the shared store for one simulated worker process of `crashSweep` (`worker.ts`). Once that process has crashed,
+ * the wrapper sends no more calls, and delivers no responses, notifications or timers, so the worker's code simply
+ * freezes.
  */
 import { filter, type SchedulerAction, type SchedulerLike } from 'rxjs'
 import type { Backend } from '../../contract/driver/driver.ts'
@@ -9,7 +11,10 @@ export function never(): Promise<never> {
   return new Promise(() => {})
 }
 
-/** `onCall` may kill the process, and so may the function that it returns, which runs when the store has answered. */
+/**
+ * `onCall` runs before each store call, and the function that it returns runs when the store has responded. Either may
+ * crash the process.
+ */
 export function mortalBackend(store: Backend, isAlive: () => boolean, onCall: () => () => void): Backend {
   const time = store.scheduler as SchedulerLike
   const call: Call = async (_verb, run) => {

@@ -1,5 +1,6 @@
 /**
- * The options of a crash sweep, and the helpers that its callbacks get.
+ * Declares the public types of `crashSweep`: its options, and the helpers that it passes to the user's callbacks. Also
+ * validates those options for `crash-sweep.ts`.
  */
 import type { Delivery } from '../../contract/api/delivery.ts'
 import type { QueueOptions } from '../../contract/api/queue.ts'
@@ -18,56 +19,80 @@ import { parsePlan } from './plan.ts'
 
 export type SweptFunction<I, O> = (run: Run, input: I) => O | PromiseLike<O>
 
-/** The sweep supplies the backend, and the signals that stop a worker. */
+/**
+ * Options for a workflow or task that `crashSweep` creates. The sweep supplies the backend and the worker's abort
+ * signals itself.
+ */
 export interface SweptOptions<Options = WorkflowOptions, WorkOptions = WorkflowWorkOptions> {
-  /** The options of the constructor, such as a `codec` or `middleware`. */
+  /** Options for the `Workflow` or `Task` constructor, such as `codec` or `middleware`. */
   readonly options?: Omit<Options, 'backend' | 'keepMs'>
-  /** The options of `work`, such as `afterAbort`. */
+  /** Options for the worker's `work()` call, such as `afterAbort`. */
   readonly work?: Omit<WorkOptions, 'signal' | 'killSignal'>
 }
 
-/** A sweep of a workflow with the fakes `F`, the input `I` and the result `O`. */
+/** The options of `crashSweep`. `F` is the type of your fakes, `I` is the workflow's input, and `O` is its result. */
 export interface CrashSweep<F, I, O> extends SweptOptions {
-  /** Creates new fakes of your services for each case. The fakes outlive a worker, as real services do. */
+  /**
+   * Creates the fakes of your external services, once for each case. The fakes keep their state when a worker crashes,
+   * as real services do.
+   */
   readonly fakes?: (helpers: FakeHelpers) => F
-  /** Returns the function of the workflow. Each worker calls this once, so variables that you declare here die with the worker. */
+  /**
+   * Returns the workflow function to test. It is called once for each simulated worker, so variables that you declare
+   * in it are lost when that worker crashes.
+   */
   readonly workflow: (fakes: F, helpers: WorkerHelpers) => SweptFunction<I, O>
   /** The input of the run. */
   readonly input?: NoInfer<I>
-  /** Simulates the rest of your application, from the start of the run. This code never crashes. */
+  /**
+   * Simulates the rest of your application, for example by sending a value that the workflow waits for. It is called
+   * when the run starts, and the sweep never crashes it.
+   */
   readonly outside?: (helpers: OutsideHelpers, fakes: F) => unknown
   /**
-   * Called after each case, in real time. Throw if the result is wrong. Look at `status.state` first, because the sweep also
-   * fails and cancels the run. Default: the undisturbed run must not fail.
+   * Your own assertions, called after each case, in real time. Throw if the result is wrong. Check `status.state`
+   * first, because some cases fail or cancel the run on purpose.
+   *
+   * Without `check`, the sweep requires that the run does not fail when no fault is injected.
    */
   readonly check?: (result: CaseResult<F, O>) => unknown
-  /** Plays only the case with this name. Each finding names its case. */
+  /**
+   * Runs only the case with this name, which is useful for debugging. Each finding gives the name of its case in
+   * `only`.
+   */
   readonly only?: string
   /** The time at which the run starts, in epoch milliseconds. Default: 1 January 2030. */
   readonly startAt?: number
 }
 
 export interface EffectOptions {
-  /** The idempotency key that the service has received. A second call with this name and this key only returns the first result. */
+  /**
+   * The idempotency key that your fake service has received. A later `effect()` with the same name and key causes no
+   * new effect, and returns the first call's result.
+   */
   readonly key?: string | undefined
   /**
-   * The name of the effect that must follow if the run fails or is cancelled. The sweep also checks that no second effect with an
-   * undo takes the place of this one, or shares its key. Default: the effect may stay.
+   * The name of the effect that compensates this one, such as `'refund'` for a charge. If the run fails or is
+   * cancelled, that effect must follow. By default, an effect needs no undo.
+   *
+   * The sweep also reports if another effect with `undoneBy` is used as a fallback after this one has happened, or
+   * shares its idempotency key.
    */
   readonly undoneBy?: string | undefined
   /**
-   * True if the workflow uses this key again on purpose, for example to repeat a charge whose response it has not received. Default false.
+   * Set it to true if the workflow reuses this idempotency key on purpose, for example to repeat a charge whose
+   * response it has not received. Default false.
    */
   readonly mayShareKey?: boolean | undefined
 }
 
 export interface FakeHelpers {
   /**
-   * Call this where the real service would have a side effect. Put the arguments that matter into `name`. `apply` changes the
-   * state of your fake, if the fake has any.
+   * Records a side effect. Call it in your fake wherever the real service would change something. Include the relevant
+   * arguments in `name`, as in `'charge 10'`. If your fake has state, change that state in the `apply` callback.
    *
-   * Resolves to the result of `apply`. Rejects, and counts no effect, if `apply` throws. Also rejects if the sweep fails the
-   * step here, before the effect or after it. Never settles in a worker that has crashed.
+   * Resolves to the result of `apply`. If `apply` throws, the call rejects, and no effect is recorded. It also rejects
+   * if the sweep injects a failure here, before or after the effect. It never settles in a worker that has crashed.
    *
    * @example
    * ```ts
@@ -79,7 +104,10 @@ export interface FakeHelpers {
   readonly sleep: (ms: number) => Promise<void>
 }
 
-/** Helpers that create the targets of `run.step`, `run.map` and `run.undo`. Their handlers run in the worker that the sweep ends. */
+/**
+ * Helpers for creating the tasks and child workflows that your workflow passes to `run.step`, `run.map` and `run.undo`.
+ * Their handlers run in the same simulated worker, so the sweep crashes them too.
+ */
 export interface WorkerHelpers {
   readonly task: <I, O>(
     name: string,
@@ -89,7 +117,10 @@ export interface WorkerHelpers {
   readonly child: <I, O>(name: string, work: SweptFunction<I, O>, options?: SweptOptions) => Workflow<I, O>
 }
 
-/** `send`, `post` and `cancel` are the methods of `Workflow`, for the run of this case. */
+/**
+ * The helpers that the `outside` callback receives. `send`, `post` and `cancel` call the `Workflow` methods with the
+ * same names on the run under test.
+ */
 export interface OutsideHelpers extends Pick<FakeHelpers, 'sleep'> {
   readonly send: (name: string, value?: unknown) => ReturnType<Workflow['send']>
   readonly post: (name: string, value?: unknown) => ReturnType<Workflow['post']>
@@ -97,18 +128,21 @@ export interface OutsideHelpers extends Pick<FakeHelpers, 'sleep'> {
 }
 
 export interface CaseResult<F, O> {
-  /** The name of the case, as `only` takes it. */
+  /** The name of the case. Pass it as the `only` option to run just this case. */
   readonly name: string
   readonly fakes: F
-  /** The run, which has ended. */
+  /** The final status of the run. */
   readonly status: RunStatus<O>
-  /** The names of the effects, in their order. */
+  /** The names of the effects that happened, in order. */
   readonly effects: readonly string[]
 }
 
 export type AnySweep = CrashSweep<unknown, unknown, unknown>
 
-/** The constructor and `work` check the other fields. */
+/**
+ * Returns a rule that rejects the options which the sweep sets itself. The other options are validated later, by the
+ * constructor or by `work()`.
+ */
 function without(...reserved: readonly string[]): Rule {
   return (value, field) => {
     record(value, field)

@@ -1,7 +1,10 @@
 /**
- * The rules for effects that name an undo, such as payments. A service must carry out each of them exactly once.
+ * Two extra checks of `crashSweep`, which `case.ts` runs, for effects with `undoneBy`. Such effects are called payments
+ * here, and must happen exactly once. The checks find a fallback payment after one that only seemed to fail, and two
+ * payments that share an idempotency key.
  *
- * Other effects may stay, so a text message in the place of a failed mail is no mistake, and neither is one mail for two steps.
+ * Effects without `undoneBy` are exempt. Sending a text message after a seemingly failed email is no mistake, and
+ * neither is one email for two steps.
  */
 import type { Attempt } from './attempt.ts'
 import type { Effect } from './effects.ts'
@@ -14,8 +17,9 @@ function paymentsIn(effects: readonly Effect[]): Payment[] {
 }
 
 /**
- * Finds a payment that takes the place of one whose answer the sweep has turned into a failure. The rest of the run's work also
- * follows that failure, so only a payment that the undisturbed run lacks counts.
+ * Finds a fallback payment that the workflow made after the sweep had simulated a lost response for an earlier payment.
+ * The run's normal later payments also follow that failure, so only a payment that the run without faults does not make
+ * counts as a fallback.
  */
 export async function findSecondPayment(
   standing: readonly Effect[],
@@ -25,7 +29,7 @@ export async function findSecondPayment(
   const failed = payments.find(({ attempt, number }) => attempt.failedEffect === number)
   const later = failed ? payments.slice(payments.indexOf(failed) + 1) : []
   if (!failed || later.length === 0) return undefined
-  // A name may hold a UUID, which differs from case to case.
+  // Compare payments by step and position, because their names may contain a UUID that differs between cases.
   const usual = paymentsIn(await playUndisturbed())
   const second = later.find(
     ({ attempt, number }) => !usual.some((each) => each.attempt.step === attempt.step && each.number === number),
@@ -38,7 +42,10 @@ export async function findSecondPayment(
   return { kind: 'twice', step, message }
 }
 
-/** Ask only in the undisturbed case. After a failure, another step may well try again under the same key. */
+/**
+ * Finds two different payments with the same idempotency key. Call it only for the case without faults, because after a
+ * failure another step may legitimately retry with the same key.
+ */
 export function findSharedKey(effects: readonly Effect[]): Mistake | undefined {
   const payments = paymentsIn(effects).filter(
     ({ key, mayShareKey, attempt }) => key !== undefined && !mayShareKey && attempt.isComplete,
@@ -56,7 +63,10 @@ export function findSharedKey(effects: readonly Effect[]): Mistake | undefined {
   return undefined
 }
 
-/** Several services may get one key. So the calls must come from one method of a fake, and their names must begin with one word. */
+/**
+ * Returns whether two effects are the same kind of request with the same key. Different services may legitimately get
+ * the same key, so both must also come from the same method of a fake, and their names must start with the same word.
+ */
 function isSameRequest(one: Effect, other: Effect): boolean {
   return one.key === other.key && one.caller === other.caller && one.name.split(' ')[0] === other.name.split(' ')[0]
 }

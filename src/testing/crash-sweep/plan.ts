@@ -1,15 +1,20 @@
 /**
- * The cases of a sweep, and their names.
+ * Generates the test cases of `crashSweep`, and converts between a case's plan (the faults to inject, and where) and
+ * its name. `crash-sweep.ts` starts with the empty plan, and asks for follow-up plans after each case.
  *
- * A case is deterministic. So each point that one case has passed is a chance for a further case to differ from it.
+ * Cases are deterministic. So every point that one case has passed will be reached again, and a further case can inject
+ * a fault there.
  */
 import { InvalidOptionError } from '../../contract/errors/errors.ts'
 
-/** `'stop'` and `'crash'` end the worker. `'fail'` fails a step and `'cancel'` cancels the run, so that its undos are due. */
+/**
+ * The kinds of fault. `'stop'` shuts the worker down gracefully, and `'crash'` kills it. `'fail'` fails a step and
+ * `'cancel'` cancels the run, which both make its undos run.
+ */
 export type Way = 'stop' | 'crash' | 'fail' | 'cancel'
 
 export interface Point {
-  /** Such as `before store call 4` or `after effect 1 of step "charge"`. */
+  /** The name of the point, such as `before store call 4` or `after effect 1 of step "charge"`. */
   readonly name: string
   readonly ways: readonly Way[]
 }
@@ -19,7 +24,7 @@ interface Disturbance {
   readonly point: string
 }
 
-/** The disturbances of one case, in their order. */
+/** The faults to inject in one case, in order. */
 export type Plan = readonly Disturbance[]
 
 export const WORKER_ENDS: readonly Way[] = ['stop', 'crash']
@@ -27,19 +32,27 @@ export const WORKER_ENDS: readonly Way[] = ['stop', 'crash']
 const UNDISTURBED = 'undisturbed'
 const SEPARATOR = /, then (?=(?:stop|crash) (?:before|after|during) )/
 
-/** The plans that add one disturbance to `plan`. `points` are the points that its case has passed after its last disturbance. */
+/**
+ * Returns the plans that add one more fault to `plan`. `points` are the points that the case of `plan` passed after its
+ * last fault.
+ */
 export function plansAfter(plan: Plan, points: readonly Point[]): Plan[] {
   const adding = (ways: readonly Way[], point: string): Plan[] => ways.map((way) => [...plan, { way, point }])
   const last = plan.at(-1)
   if (!last) return points.flatMap(({ name, ways }) => adding(ways, name))
-  // The failure before the step has swept the same undos.
+  // Add nothing after a failure that follows an effect. The case that fails before the step has already tested the same
+  // undos.
   if (last.way === 'fail' && last.point.startsWith('after effect')) return []
   if (last.way === 'fail') return points.flatMap(({ name }) => adding(waysAfterFailure(name), name))
-  // The failures have swept the undos already. A cancel adds only the step that it interrupts.
+  // After a cancel, add only a stop or crash at the same point. The failure cases have already tested the undos, so
+  // only the interrupted step is new.
   return last.way === 'cancel' ? adding(WORKER_ENDS, last.point) : []
 }
 
-/** These cases grow with the square of the steps. One crash before each store call still gives the successor each stored state. */
+/**
+ * Chooses the faults to add after an injected failure. The number of these cases is quadratic in the number of steps,
+ * so store calls get only one crash, before the call. That still shows the next worker every stored state.
+ */
 function waysAfterFailure(point: string): readonly Way[] {
   if (point.startsWith('after store call')) return []
   return point.startsWith('before store call') ? ['crash'] : WORKER_ENDS

@@ -1,5 +1,7 @@
 /**
- * The parts of a case that outlive its workers: the time, the store, the effects, and the points that the run has passed.
+ * Holds the state of one `crashSweep` case that survives worker crashes: virtual time, the store, the recorded effects,
+ * and the fault points that the run has passed. It also triggers each planned fault when its point is reached.
+ * `case.ts` creates one `World` per case.
  */
 import type { SchedulerAction, Subscription } from 'rxjs'
 import { inBackground } from '../../contract/runtime/background.ts'
@@ -17,19 +19,27 @@ import { type Scope, scopes, seededRandom } from './scope.ts'
 import type { Trace } from './trace.ts'
 
 export const DAY_MS = 86_400_000
-/** A later timer counts as never. */
+/** The length of virtual time in a case. A timer beyond it is treated as never firing. */
 export const HORIZON_MS = 20 * 365 * DAY_MS
-/** A case with more timers and store calls counts as endless. */
+/** A case that exceeds this number of timers and store calls is reported as endless. */
 const MAX_EVENTS = 30_000
-/** A long step renews its lease again and again. Only the store calls of so many instants after a step's point are points. */
+/**
+ * After each point in a step, only the store calls at this many distinct instants become fault points. Otherwise a long
+ * step would add a point for each renewal of its lease.
+ */
 const MAX_QUIET_INSTANTS = 4
-/** The frames of `readCallSite` and of `effect` stand above that of the fake. */
+/** The index of the fake's frame in the call stack. The frames of `readCallSite` and `effect` come before it. */
 const FRAMES_TO_FAKE = 3
 
-/** Virtual time whose timers keep the scope of an attempt, as the timers of Node would. */
+/**
+ * Virtual time that runs a timer's callback in the async scope of the attempt that set it, as Node's real timers would.
+ */
 class ScopedTime extends VirtualTime {
   readonly onTimer: () => void
-  /** Each process has its own clock here, and a global timer would not end with its process. */
+  /**
+   * The global `setTimeout` is not replaced. Each simulated process has its own clock, and a global timer would keep
+   * firing after its process has crashed.
+   */
   protected override readonly replacesNodeTimers = false
 
   constructor(startAt: number, onTimer: () => void) {
@@ -57,14 +67,14 @@ export class World {
   readonly scope: Scope
   readonly effects = new Effects()
   readonly attempts: Attempt[] = []
-  /** The latest call of the function for each run. */
+  /** For each run id, the trace of the latest execution of its workflow function. */
   readonly traces = new Map<string, Trace>()
   readonly undos = new Set<string>()
-  /** The points since the last disturbance. */
+  /** The fault points that the run has passed since the last injected fault. */
   points: Point[] = []
-  /** The disturbances that are still to come. */
+  /** The planned faults that have not been injected yet. */
   pending: Plan
-  /** The step of the last disturbance. In the undisturbed case, the latest step. */
+  /** The step at which the last fault was injected. In the case without faults, the most recent step. */
   step: string | undefined
   isOver = false
   readonly #mistake = Promise.withResolvers<Mistake>()
@@ -83,7 +93,10 @@ export class World {
     this.scope = { now: this.time.now, random: seededRandom('world') }
   }
 
-  /** Fulfils with the first mistake that ends the case early. Rejects if the sweep itself was called wrongly. */
+  /**
+   * Resolves to the first mistake that ends the case early. Rejects if the user has misused the sweep itself, for
+   * example with an invalid argument.
+   */
   get mistake(): Promise<Mistake> {
     return this.#mistake.promise
   }
@@ -119,7 +132,7 @@ export class World {
     return sleep(scopes.getStore()?.attempt?.host.clock ?? clockOf(this.time), ms)
   }
 
-  /** Passes the point before a store call. The returned function passes the point after it. */
+  /** Registers the fault point before a store call. The returned function registers the point after the call. */
   onStoreCall(): () => void {
     this.#countEvent()
     const call = `store call ${++this.#storeCalls}`
@@ -128,7 +141,10 @@ export class World {
     return () => this.#pass(`after ${call}`, [])
   }
 
-  /** Returns how the run is disturbed at this point. A step that the sweep has failed fails here in each further attempt. */
+  /**
+   * Registers a fault point in a step, and returns the fault that is injected there, if any. Once the sweep has failed
+   * a step at a point, every later attempt fails at that point too.
+   */
   onStepPoint(point: string, ways: readonly Way[], { step, id }: { step: string; id?: string }): Way | undefined {
     this.#quietInstants.clear()
     if (this.plan.length === 0 || this.pending.length > 0) this.step = step
@@ -152,7 +168,10 @@ export class World {
     return due[0]?.way
   }
 
-  /** Otherwise the error would pass for the failure of a step. */
+  /**
+   * Runs a validation, and rejects the whole sweep if it throws. Otherwise the error would look like an ordinary step
+   * failure.
+   */
   #checkArguments(check: () => void): void {
     try {
       check()

@@ -134,7 +134,7 @@ describe.each([
       await wait(10)
       expect(fleet.calls).toHaveLength(10)
       expect(fleet.failures.map(String).sort().join()).toMatch(
-        /the by function of rateLimit.*the "cost" function of rateLimit/,
+        /the by function of rateLimit.*the cost function of rateLimit/,
       )
     }))
 })

@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { Cron } from 'croner'
+import { describe, expect, it, vi } from 'vitest'
 import { Timetable } from '../../../src/workflow/schedules/timetable.ts'
 import { DAY, HOUR, inVirtualTime, MINUTE, wait } from './world.ts'
 
@@ -120,4 +121,39 @@ describe('at a change of the clock', () => {
       expect(timetable.last(now)).toBe(slots.findLast((slot) => slot <= now))
     }
   })
+})
+
+describe('schedules that share a pattern', () => {
+  const timetableOf = (cron: string, timeZone: string) =>
+    new Timetable([{ timing: { cron, timeZone }, since: Number.NEGATIVE_INFINITY }])
+
+  it('get the same occurrences in any order of calls, also across a change of the clock', () => {
+    // Berlin's clocks go back from 03:00 to 02:00 on 31 October 2027.
+    const slots = ['10-29T00:30', '10-30T00:30', '10-31T00:30', '11-01T01:30', '11-02T01:30'].map((time) =>
+      Date.parse(`2027-${time}Z`),
+    )
+    for (const index of [2, 0, 3, 1, 2, 3, 0, 1]) {
+      const [slot, next] = slots.slice(index)
+      for (const instant of [next - 1, slot + HOUR, slot, slot + 1])
+        expect(iso(timetableOf('30 2 * * *', 'Europe/Berlin').next(instant))).toBe(iso(next))
+    }
+  })
+
+  it('keep their own time zones', () => {
+    const newYear = Date.parse('2027-01-01T00:00Z')
+    const firstIn = (timeZone: string) => iso(timetableOf('0 12 * * *', timeZone).next(newYear))
+    expect(['UTC', 'Asia/Tokyo', 'UTC'].map(firstIn)).toEqual([
+      '2027-01-01T12:00',
+      '2027-01-01T03:00',
+      '2027-01-01T12:00',
+    ])
+  })
+
+  it('search for their next occurrence once', () =>
+    inVirtualTime(async ({ schedules, queue }) => {
+      using search = vi.spyOn(Cron.prototype, 'nextRun')
+      for (let number = 0; number < 50; number += 1)
+        await schedules.set(`${number}`, queue, null, { cron: '17 4 * * *' })
+      expect(search).toHaveBeenCalledOnce()
+    }))
 })

@@ -1,0 +1,65 @@
+/** A worker of one build for runs like those of an agent: many slow steps, each with a large result. */
+import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Run, Workflow, WorkflowWorkOptions } from 'millrace/workflow'
+import { numbers } from '../numbers.ts'
+import { openBuild, type Target } from '../release/open-build.ts'
+import { serve } from '../remote.ts'
+
+export interface RunShape {
+  readonly steps: number
+  /** One step in this many takes `SLOW_STEP_MS`. The others return at once. */
+  readonly slowEvery: number
+}
+
+/** Long enough for a callback to continue in the background, after its activation has ended. */
+const SLOW_STEP_MS = 100
+const RESULT_BYTES = 20_000
+
+const stop = new AbortController()
+const counts = { steps: 0, calls: 0, mostHeapBytes: 0 }
+let workflow: Workflow<RunShape, number>
+
+async function agent(run: Run, { steps, slowEvery }: RunShape): Promise<number> {
+  counts.calls += 1
+  const answers: string[] = []
+  for (const number of numbers(steps)) {
+    const answer = await run.do('ask', async () => {
+      if (number % slowEvery === 0) await sleep(SLOW_STEP_MS)
+      counts.steps += 1
+      return randomBytes(RESULT_BYTES / 2).toString('hex')
+    })
+    answers.push(answer)
+  }
+  return answers.length
+}
+
+const verbs = {
+  async open(target: Target, options: WorkflowWorkOptions): Promise<void> {
+    const { backend, load } = await openBuild(target, stop.signal)
+    const { Workflow } = await load<typeof import('millrace/workflow')>('workflow')
+    workflow = new Workflow('agents', { backend })
+    void workflow.work(agent, { ...options, signal: stop.signal })
+  },
+
+  async start(runs: number, shape: RunShape): Promise<void> {
+    for (const number of numbers(runs)) await workflow.start(shape, { id: `run-${number}` })
+  },
+
+  async awaitEnds(runs: number, { steps }: RunShape): Promise<void> {
+    for (const number of numbers(runs))
+      assert.deepEqual(await workflow.outcome(`run-${number}`), { state: 'done', result: steps })
+  },
+
+  /** `calls` counts the calls of the workflow's function. Each call after a run's first is a replay. */
+  sample(): typeof counts & { cpuUs: number } {
+    const { user, system } = process.cpuUsage()
+    counts.mostHeapBytes = Math.max(counts.mostHeapBytes, process.memoryUsage().heapUsed)
+    return { ...counts, cpuUs: user + system }
+  },
+}
+
+export type Verbs = typeof verbs
+
+serve(verbs)

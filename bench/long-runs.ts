@@ -24,16 +24,22 @@ interface Scenario extends RunShape {
   readonly heapMb: number
 }
 
-const USUAL = { runs: scaled(60), steps: Math.max(4, scaled(100)), slowEvery: 1, workers: 1, heapMb: 4_096 }
+const USUAL = {
+  runs: scaled(60),
+  steps: Math.max(4, scaled(100)),
+  slowSteps: Math.max(4, scaled(25)),
+  workers: 1,
+  heapMb: 4_096,
+}
 const SCENARIOS = {
   'one-worker': { ...USUAL, options: { concurrency: 64 } },
   'three-workers': { ...USUAL, workers: 3, options: { concurrency: 64, maxCachedBytes: 4_000_000 } },
-  'small-heap': { ...USUAL, runs: scaled(1_000), slowEvery: 25, heapMb: 256, options: {} },
+  'small-heap': { ...USUAL, runs: scaled(1_000), slowSteps: 2, heapMb: 256, options: {} },
 } satisfies Record<string, Scenario>
 const SCENARIO_NAMES = Object.keys(SCENARIOS) as (keyof typeof SCENARIOS)[]
 const STORE_NAMES = ['sqlite', 'redis', 'postgres'] as const
-/** The measurement begins after this share of all steps. */
-const SKIPPED_SHARE = 0.75
+/** The measurement begins after this share of the slow steps, when all runs are past their quick steps. */
+const SKIPPED_SHARE = 0.4
 const SAMPLE_MS = 50
 
 interface Figures {
@@ -43,7 +49,7 @@ interface Figures {
 }
 
 async function measure(root: string, name: (typeof STORE_NAMES)[number], scenario: Scenario): Promise<Figures> {
-  const { runs, steps, slowEvery, options, heapMb } = scenario
+  const { runs, steps, slowSteps, options, heapMb } = scenario
   const store = await STORES[name]()
   const { target, remove } = await store.newPlace('bench')
   process.env['NODE_OPTIONS'] = `--max-old-space-size=${heapMb}`
@@ -55,7 +61,7 @@ async function measure(root: string, name: (typeof STORE_NAMES)[number], scenari
     for (;;) {
       const samples = await Promise.all(workers.map((worker) => worker.ask('sample')))
       const total = (field: keyof (typeof samples)[number]): number => sum(samples.map((each) => each[field]))
-      const done = total('steps')
+      const done = total('slowSteps')
       if (done >= count) {
         const cpuUs = total('cpuUs') + ((await store.serverCpuUs?.()) ?? 0)
         return { done, cpuUs, calls: total('calls'), mostHeapBytes: total('mostHeapBytes') / workers.length }
@@ -64,10 +70,10 @@ async function measure(root: string, name: (typeof STORE_NAMES)[number], scenari
     }
   }
 
-  await workers[0]?.ask('start', runs, { steps, slowEvery })
-  const first = await sampleAfter(Math.floor(SKIPPED_SHARE * runs * steps))
-  const last = await sampleAfter(runs * steps)
-  await workers[0]?.ask('awaitEnds', runs, { steps, slowEvery })
+  await workers[0]?.ask('start', runs, { steps, slowSteps })
+  const first = await sampleAfter(Math.floor(SKIPPED_SHARE * runs * slowSteps))
+  const last = await sampleAfter(runs * slowSteps)
+  await workers[0]?.ask('awaitEnds', runs, { steps, slowSteps })
   await Promise.all(workers.map((worker) => worker.end()))
   await remove?.()
   const measured = Math.max(1, last.done - first.done)
@@ -87,9 +93,7 @@ console.log(
     payload: '20 kB of text for each step',
     durability: 'SQLite and PostgreSQL wait for the disk, and Redis has no persistence',
     packages: ['millrace'],
-    notes: [
-      'The figures are those of the last quarter of all steps. A CPU time is that of the workers and the server.',
-    ],
+    notes: ['The figures are those of the last slow steps. A CPU time is that of the workers and the server.'],
     scenarios: [],
   }),
 )

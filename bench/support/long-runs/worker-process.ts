@@ -9,25 +9,27 @@ import { serve } from '../remote.ts'
 
 export interface RunShape {
   readonly steps: number
-  /** One step in this many takes `SLOW_STEP_MS`. The others return at once. */
-  readonly slowEvery: number
+  /** How many of the last steps are slow. The earlier steps return at once, and only build up the history. */
+  readonly slowSteps: number
 }
 
-/** Long enough for a callback to continue in the background, after its activation has ended. */
-const SLOW_STEP_MS = 100
+/** The mean time of a slow step. Its callback continues in the background, after its activation has ended. */
+const SLOW_STEP_MS = 600
 const RESULT_BYTES = 20_000
 
 const stop = new AbortController()
-const counts = { steps: 0, calls: 0, mostHeapBytes: 0 }
+const counts = { slowSteps: 0, calls: 0, mostHeapBytes: 0 }
 let workflow: Workflow<RunShape, number>
 
-async function agent(run: Run, { steps, slowEvery }: RunShape): Promise<number> {
+async function agent(run: Run, { steps, slowSteps }: RunShape): Promise<number> {
   counts.calls += 1
   const answers: string[] = []
   for (const number of numbers(steps)) {
     const answer = await run.do('ask', async () => {
-      if (number % slowEvery === 0) await sleep(SLOW_STEP_MS)
-      counts.steps += 1
+      if (number >= steps - slowSteps) {
+        await sleep(SLOW_STEP_MS * (0.5 + Math.random()))
+        counts.slowSteps += 1
+      }
       return randomBytes(RESULT_BYTES / 2).toString('hex')
     })
     answers.push(answer)

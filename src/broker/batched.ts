@@ -1,10 +1,20 @@
-/** `previous` fulfils when the previous batch has succeeded or failed. */
+/**
+ * Provides `batched`, which combines many single calls into one batch request. The SQS and JetStream adapters use it
+ * for acks, releases and lease extensions, to save requests.
+ */
+
+/**
+ * Returns a promise that resolves when a partial batch should be sent. `previous` resolves when the previous batch has
+ * succeeded or failed.
+ */
 export type WhenDue = (previous: Promise<unknown>) => Promise<void>
 
 /**
- * Gathers calls into batches of `max` items at most. A call fulfils with its batch's answer, and its index there.
+ * Returns a function that collects its calls into batches of at most `max` items, and passes each batch to `send`. Each
+ * call resolves to the response for its whole batch, and to the index of its item in that batch.
  *
- * A batch is sent when it is full, or when `whenDue` fulfils. By default, a batch has the calls of one tick.
+ * A batch is sent when it is full, or when the promise from `whenDue` resolves. Without `whenDue`, a batch contains the
+ * calls of one tick.
  */
 export function batched<Item, Answer>(
   max: number,

@@ -1,17 +1,18 @@
 /**
- * Sources on brokers that Millrace does not own.
+ * `millrace/broker`: lets a pipeline consume from an external message broker, such as SQS, RabbitMQ or NATS JetStream.
+ * Pass an adapter to `brokerSource`, and use the result like `queue.source()`.
  *
- *   broker.ts      the four functions of an adapter
- *   source.ts      makes a source of an adapter
- *   driver.ts      answers the calls of the engine with those functions
- *   receiver.ts    gets the messages for a claim. Each is an `arrival.ts` until the broker has its settlement
- *   shelf.ts       keeps a message claimed while it only waits, within the bounds of `load.ts`
- *   keys.ts        finds the key of a message, and keeps the cooldowns of the keys
- *   ordered-stop.ts   releases the messages of a stop, oldest first
- *   limits.ts      heeds the broker's own limit of deliveries, or refuses it
- *   answers.ts     checks the messages and the errors of an adapter
- *   sqs/, jet-stream/, rabbit-mq/   the adapters
- *   pull/          for SQS and JetStream: owns the messages that a request brings, until the driver takes them
+ *   broker.ts         the interface that an adapter implements
+ *   source.ts         turns an adapter into a source
+ *   driver.ts         implements the engine's driver calls with an adapter
+ *   receiver.ts       gets the messages for each claim. `arrival.ts` tracks each one until it is settled
+ *   shelf.ts          keeps waiting messages claimed in memory, within the limits of `load.ts`
+ *   keys.ts           computes the key of a message, and tracks the cooldowns of keys
+ *   ordered-stop.ts   releases messages oldest first during a shutdown
+ *   limits.ts         respects the broker's own delivery limit, or refuses to run with it
+ *   answers.ts        validates the messages and errors from an adapter
+ *   sqs/, jet-stream/, rabbit-mq/   the built-in adapters
+ *   pull/             shared by SQS and JetStream: buffers received messages until the driver takes them
  *
  * @packageDocumentation
  */

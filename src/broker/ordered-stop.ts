@@ -1,20 +1,25 @@
 /**
- * Gathers the releases of a stop, for a broker that redelivers in the order of the releases.
+ * Preserves message order across a shutdown, for a broker that redelivers messages in the order in which they were
+ * released. `driver.ts` routes its releases through this class while all consumers are shutting down.
  *
- * A stop releases the waiting messages first, and the older ones in flight last. So all wait on the shelf until the flow is empty,
- * and then go to the broker, oldest first. The messages that the adapter still holds are the newest, and follow.
+ * The engine releases the buffered messages first, and the older in-flight ones last, which would reorder them. So the
+ * releases are collected on the shelf (`shelf.ts`) until the pipeline is empty, and are then sent to the broker oldest
+ * first. The messages that the adapter has prefetched are the newest, so the adapter releases them last.
  */
 import type { Clock, Timer } from '../contract/runtime/clock.ts'
 import { type Arrival, releaseInOrder } from './arrival.ts'
 import type { Shelf } from './shelf.ts'
 
-/** A release waits so long for older messages. Otherwise a long drain would keep the waiting messages from other workers. */
+/**
+ * How long a release waits for older messages that are still in flight. Without this limit, a long drain would keep the
+ * buffered messages from other workers.
+ */
 const GATHER_MS = 1_000
 
 export class OrderedStop {
   readonly shelf: Shelf
   readonly clock: Clock
-  /** The engine awaits these answers, and repeats a release that fails. */
+  /** The pending result of each collected release. The engine awaits it, and retries the release if it fails. */
   readonly #answers = new Map<Arrival, PromiseWithResolvers<unknown>>()
   #adaptersTurn = Promise.withResolvers<void>()
   #timer: Timer | undefined
@@ -25,21 +30,28 @@ export class OrderedStop {
     this.clock = clock
   }
 
-  /** From now on the messages stay on the shelf after `GATHER_MS`, and only the engine gets its answers. */
+  /**
+   * Gives order priority over `GATHER_MS`. After that time, the engine is told that its releases have succeeded, but
+   * the messages stay on the shelf until the drain has finished.
+   */
   outlastDrains(): void {
     this.#outlastsDrain = true
   }
 
-  /** Settles with the broker's answer. */
+  /**
+   * Collects the release of one message. The promise normally settles with the broker's response, once the release has
+   * been sent.
+   */
   release(arrival: Arrival): Promise<unknown> {
-    // A consumer that has started meanwhile may have taken the message from the shelf, and may release it again.
+    // Reuse a pending result. A newly started consumer may have taken the message from the shelf, and may now release
+    // it a second time.
     const answer = this.#answers.getOrInsertComputed(arrival, () => Promise.withResolvers<unknown>())
     this.shelf.add(arrival, 0)
     this.#startTimer()
     return answer.promise
   }
 
-  /** Fulfils when the adapter may release its own messages. */
+  /** Resolves when the adapter may release its prefetched messages. */
   whenReleased(): Promise<void> {
     this.#startTimer()
     return this.#adaptersTurn.promise
@@ -56,7 +68,7 @@ export class OrderedStop {
     this.passTurn()
   }
 
-  /** Lets the adapter release its own messages. */
+  /** Resolves the `whenReleased()` promise, so that the adapter releases its prefetched messages. */
   passTurn(): void {
     this.#adaptersTurn.resolve()
     this.#adaptersTurn = Promise.withResolvers<void>()

@@ -1,10 +1,12 @@
 /**
- * Gets the messages for the claims of the engine: first those that are due on the shelf, and then new ones from the adapter.
+ * Gets the messages for each claim request that `driver.ts` receives from the engine. It first takes the due messages
+ * that are kept locally (`shelf.ts`), and otherwise calls the adapter's `receive()`.
  *
- *     busy ──a receive finds nothing──▶ idle ──a message comes──▶ busy
+ *     busy ──a receive finds nothing──▶ idle ──a message arrives──▶ busy
  *
- * A busy receiver asks for all free lanes, and does not wait. An idle one waits for one message, and leaves the lanes to other
- * sources meanwhile. If a message on the shelf becomes due first, the receive goes on, and puts its own message there.
+ * While busy, it asks for as many messages as were requested, without waiting. While idle, it long-polls for one
+ * message, so that other sources can use the concurrency slots meanwhile. If a shelved message becomes due during that
+ * poll, the poll continues in the background, and puts its message on the shelf.
  */
 
 import type { ClaimRequest } from '../contract/driver/driver.ts'
@@ -16,22 +18,25 @@ import type { Broker, BrokerMessage, ReceiveTerms } from './broker.ts'
 import type { OrderedStop } from './ordered-stop.ts'
 import type { Shelf } from './shelf.ts'
 
-/** A stop awaits the receive, so the wait is short. */
+/** How long an idle source long-polls the adapter. It is short because a shutdown waits for the running poll. */
 export const WAIT_MS = 1_000
 /** The shortest time between two receives of an idle source. */
 const POLL_MS = 200
 
 export interface Received {
   readonly arrivals: readonly Arrival[]
-  /** A part of their leases is over. */
+  /** True if the messages come from the shelf, so part of their lease has already elapsed. */
   readonly areFromShelf?: boolean
-  /** The queue is empty, and the next receive is due in so many milliseconds. */
+  /** Set if the queue is empty. The next `receive()` is due in this many milliseconds. */
   readonly pollMs?: number
 }
 
 type Request = ClaimRequest & Pick<ReceiveTerms, 'signal' | 'demand' | 'canSpareDelivery' | 'checkLimit'>
 
-/** The running consumers of each adapter, by the signals of their claims. Several sources may share an adapter. */
+/**
+ * The running consumers of each adapter, identified by their abort signals. Several sources may share an adapter, which
+ * is closed only after its last consumer.
+ */
 const consumersOf = new WeakMap<Broker, Set<AbortSignal>>()
 
 export class Receiver {
@@ -43,7 +48,7 @@ export class Receiver {
   readonly warn: Warn
   readonly #ofAdapter: Set<AbortSignal>
   readonly #consumers = new Set<AbortSignal>()
-  /** The receive of each consumer that has outlived its claim. */
+  /** For each consumer, a long poll that is still running although its claim request has already returned. */
   readonly #overtaken = new Map<AbortSignal, Promise<void>>()
   readonly #whenReleased = async (): Promise<void> => this.orderedStop?.whenReleased()
   readonly #onTimeout = (reason: string): void =>
@@ -64,7 +69,10 @@ export class Receiver {
     consumersOf.set(broker, this.#ofAdapter)
   }
 
-  /** Set while all consumers stop. Beside a running one, a stop has no order to keep. */
+  /**
+   * The `OrderedStop` through which releases should go, but only while all consumers are shutting down. If another
+   * consumer is still running, there is no order to preserve.
+   */
   get orderedStop(): OrderedStop | undefined {
     return this.#consumers.size > 0 && [...this.#consumers].every(({ aborted }) => aborted) ? this.stop : undefined
   }
@@ -80,40 +88,47 @@ export class Receiver {
     const pause = obstacle === undefined ? this.#overtaken.get(signal) : this.#pause(obstacle)
     if (pause === undefined && !this.#isIdle) return this.#behindShelf(await this.#ask(request, max, 0), request)
     request.onWait?.()
-    // After a wait the lanes may be busy. So only the next claim takes the due messages.
+    // If a shelved message becomes due during the wait, return nothing, and let the next claim take it. The concurrency
+    // slots may have filled meanwhile.
     return (await (pause === undefined ? this.#wait(request) : shelf.unlessDue(pause))) || { arrivals: [] }
   }
 
-  /** The last consumer of a source empties the shelf, and the last of an adapter closes it. */
+  /**
+   * Unregisters a consumer that has shut down. The source's last consumer releases all shelved messages, and the
+   * adapter's last consumer closes the adapter.
+   */
   async leave(consumer: AbortSignal): Promise<void> {
     if (!this.#consumers.delete(consumer)) return
     const overtaken = this.#overtaken.get(consumer)
-    // An open receive would get the released messages again, which costs each of them a delivery.
+    // Wait for a running poll first. It would receive the released messages again, which costs each of them a delivery.
     if (overtaken !== undefined) await waitAtMost(this.clock, 1.5 * WAIT_MS, overtaken)
     if (this.#consumers.size > 0) this.stop?.passTurn()
     else await waitAtMost(this.clock, 2 * WAIT_MS, Promise.all([this.stop?.finish(), this.shelf.releaseAll()]))
     if (this.#ofAdapter.delete(consumer) && this.#ofAdapter.size === 0) await this.broker.close?.()
   }
 
-  /** New messages must not overtake those that the engine has released during the receive. */
+  /**
+   * Orders newly received messages behind any that the engine has shelved during the `receive()`, so that they do not
+   * overtake them.
+   */
   #behindShelf(received: Received, { max, signal }: Request): Received {
     if (!this.shelf.mayHaveReady || signal.aborted) return received
     for (const arrival of received.arrivals) this.shelf.add(arrival, 0)
     return { arrivals: this.shelf.take(max), areFromShelf: true }
   }
 
-  /** Fulfils with `undefined` if a message on the shelf becomes due first. */
+  /** Long-polls for one message. Resolves to `undefined` if a shelved message becomes due first. */
   async #wait(request: Request): Promise<Received | undefined> {
     const asking = this.#ask(request, 1, WAIT_MS)
     const received = await this.shelf.unlessDue(asking)
-    // A queue is not empty while the messages of a key wait for the end of its cooldown.
+    // Do not report an empty queue while messages may be waiting for their key's cooldown to end.
     if (received?.pollMs && this.shelf.cooldowns.isAnyRunning)
       return void (await this.shelf.unlessDue(sleep(this.clock, received.pollMs)))
     if (received) return received
     const shelve = ({ arrivals }: Received): void => {
       for (const arrival of arrivals) this.shelf.add(arrival, 0)
     }
-    // The next receive meets the same error.
+    // Ignore an error of the background poll, because the next `receive()` will meet the same error.
     const shelving = asking.then(shelve, () => {})
     const ending = waitAtMost(this.clock, request.leaseMs, shelving)
     this.#overtaken.set(
@@ -152,7 +167,7 @@ export class Receiver {
     await this.#accept(messages, max, signal)
     this.#isIdle = messages.length === 0
     const arrivals = messages.map((message) => new Arrival(broker, message, leaseMs, clock))
-    // Only a wait shows that the queue is empty.
+    // Only a `receive()` that has waited and found nothing shows that the queue is empty.
     if (!this.#isIdle || waitMs === 0) return { arrivals }
     if (obstacle !== undefined) await this.#pause(obstacle)
     return isWaiting || obstacle !== undefined
@@ -160,7 +175,10 @@ export class Receiver {
       : { arrivals, pollMs: Math.max(1, sentAt + POLL_MS - clock.now()) }
   }
 
-  /** Releases the messages of a wrong answer, and of one that comes after the end of the stop. */
+  /**
+   * Checks the result of `receive()`. If it is invalid, or arrives after the consumer has shut down, releases its
+   * messages and rejects.
+   */
   #accept(answer: readonly BrokerMessage[], max: number, consumer: AbortSignal): Promise<never> | undefined {
     try {
       checkMessages(this.name, answer, max)

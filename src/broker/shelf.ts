@@ -1,20 +1,29 @@
 /**
- * The messages that stay claimed at the broker while the engine does not hold them. A release would cost each of them a delivery.
+ * The *shelf* is an in-memory buffer for messages that must wait, for example after a `RetryAfter`, but stay claimed at
+ * the broker. Releasing them to the broker would use up one of their deliveries. `driver.ts` adds messages, and
+ * `receiver.ts` takes them for the engine's next claim.
  *
- *     waiting ──its delay is over──▶ due ──take──▶ the engine holds it again
+ *     waiting ──its delay elapses──▶ due ──take──▶ claimed by the engine again
  *
- * A due message also waits while its key cools down, and keeps its position meanwhile.
+ * A due message also waits while its key is in a cooldown, and keeps its position meanwhile.
  *
- * The shelf extends their leases. A message leaves at a stop, when its claim has ended, and when no lane takes it for minutes.
+ * The shelf extends the leases of its messages. It also gives up a message at a shutdown, when its lease is lost, and
+ * when it has been due for minutes without being taken.
  */
 import type { Clock, Timer } from '../contract/runtime/clock.ts'
 import { type Arrival, releaseInOrder } from './arrival.ts'
 import { KeyCooldowns } from './keys.ts'
 import { Load } from './load.ts'
 
-/** The due messages then go back if they may, because their consumer is paused, and another one may be free. */
+/**
+ * How long a due message may stay untaken. The consumer is then probably paused, so the due messages are released for
+ * other consumers, if `mayGoBack` allows it.
+ */
 const MAX_DUE_MS = 300_000
-/** A longer delay takes several extensions. SQS would refuse a single one of a day, and deliver the message after one lease. */
+/**
+ * The longest single lease extension. A longer delay uses several. SQS would refuse an extension of a day, and
+ * redeliver the message after one lease period.
+ */
 const MAX_EXTENSION_MS = 3_600_000
 
 interface Entry {
@@ -30,10 +39,13 @@ export class Shelf {
   readonly cooldowns: KeyCooldowns
   readonly #load = new Load()
   readonly #entries = new Set<Entry>()
-  /** In the order of their arrival. */
+  /** The due messages, in the order in which they were received from the broker. */
   readonly #due: Entry[] = []
   readonly #listeners = new Set<() => void>()
-  /** False while cooldowns hold all due messages. Otherwise each claim would walk the backlog of a cooling key. */
+  /**
+   * False while every due message is blocked by a cooldown. It saves each claim from scanning the backlog of a paused
+   * key.
+   */
   #mayHaveReady = false
 
   constructor(clock: Clock, mayGoBack: (arrival: Arrival) => boolean) {
@@ -42,12 +54,15 @@ export class Shelf {
     this.cooldowns = new KeyCooldowns(clock, () => this.#onReady())
   }
 
-  /** Says why no other message may be received, if that is so. */
+  /**
+   * The text for a warning, if the source must not receive more messages because the shelf is full or all keys are
+   * paused. Otherwise `undefined`.
+   */
   get obstacle(): string | undefined {
     return this.#load.obstacle ?? this.cooldowns.obstacle
   }
 
-  /** How many messages wait only for the cooldowns of their keys. 0 while any message may be ready. */
+  /** How many due messages wait only for their key's cooldown. Returns 0 while any message may be ready. */
   get cooling(): number {
     return this.#mayHaveReady ? 0 : this.#due.length
   }
@@ -56,7 +71,10 @@ export class Shelf {
     return this.#mayHaveReady
   }
 
-  /** Whether the message must wait here: its key cools down, or it would overtake a due message of its key. */
+  /**
+   * Returns whether a message must wait on the shelf, because its key is in a cooldown, or because it would overtake a
+   * due message of its key.
+   */
   blocks({ key, order }: Arrival): boolean {
     if (this.cooldowns.holds(key)) return true
     const first = this.#mayHaveReady && this.#due.find(({ arrival }) => arrival.key === key || arrival.order > order)
@@ -72,7 +90,7 @@ export class Shelf {
     this.#plan(entry, arrival.leaseExpiresAt - (2 / 3) * arrival.leaseMs - now)
   }
 
-  /** Removes the due messages that arrived first. */
+  /** Removes and returns up to `max` of the oldest due messages, skipping keys that are in a cooldown. */
   take(max: number): Arrival[] {
     if (!this.#mayHaveReady) return []
     const entries: Entry[] = []
@@ -81,12 +99,12 @@ export class Shelf {
     return entries.map((entry) => this.#remove(entry))
   }
 
-  /** Ignores the cooldowns. */
+  /** Removes and returns all due messages that match `isWanted`, even if their key is in a cooldown. */
   takeAllDue(isWanted = (_: Arrival) => true): Arrival[] {
     return this.#due.filter(({ arrival }) => isWanted(arrival)).map((entry) => this.#remove(entry))
   }
 
-  /** Settles as `work` does. Fulfils with `undefined` if a message becomes due first. */
+  /** Waits for `work`, but resolves to `undefined` early if a shelved message becomes due. */
   async unlessDue<R>(work: Promise<R>): Promise<R | undefined> {
     const { promise: due, resolve } = Promise.withResolvers<undefined>()
     const onDue = (): void => resolve(undefined)
@@ -98,7 +116,10 @@ export class Shelf {
     }
   }
 
-  /** Each message keeps the rest of its delay. If a release fails, the end of the lease brings the message back. */
+  /**
+   * Releases all messages to the broker, each with the remainder of its delay. A failed release is ignored, because the
+   * message returns when its lease expires.
+   */
   async releaseAll(): Promise<void> {
     this.cooldowns.clear()
     await Promise.all([...this.#entries].map((entry) => this.#release(entry)))
@@ -110,13 +131,17 @@ export class Shelf {
     entry.timer = this.clock.after(Math.max(0, Math.min(extendsInMs, dueInMs)), () => void this.#extend(entry), options)
   }
 
-  /** Also runs at the end of a delay. Otherwise a handler could get a message whose claim has ended with its connection. */
+  /**
+   * Extends a shelved message's lease, and marks the message as due if its delay has elapsed. Extending at that moment
+   * verifies the claim, so that no handler gets a message whose claim was lost with its connection.
+   */
   async #extend(entry: Entry): Promise<void> {
     const { arrival, dueAt } = entry
     const leftMs = dueAt - this.clock.now()
     if (leftMs <= -MAX_DUE_MS && entry.isDue && this.mayGoBack(arrival))
       return void Promise.allSettled(releaseInOrder(this.takeAllDue(this.mayGoBack), this.clock).values())
-    // The next extension then comes shortly before the end of the cooldown.
+    // Extend the lease to cover the key's cooldown, such that the next extension comes shortly before the cooldown
+    // ends.
     const coolingMs = this.cooldowns.leftMs(arrival.key) - arrival.leaseMs / 2
     const extensionMs = Math.min(Math.max(0, leftMs, coolingMs), MAX_EXTENSION_MS)
     const grantedMs = await arrival.extend(extensionMs + arrival.leaseMs).catch(() => 0)
@@ -125,7 +150,7 @@ export class Shelf {
     if (grantedMs === undefined || now >= arrival.leaseExpiresAt) return void this.#remove(entry)
     if (grantedMs === 0) entry.timer = this.clock.after(arrival.leaseMs / 30, () => void this.#extend(entry))
     else {
-      // A timer may fire a millisecond early.
+      // Allow 1 ms of tolerance, because a timer may fire slightly early.
       if (leftMs <= 1 && !entry.isDue) this.#offer(entry)
       this.#plan(entry, grantedMs - (2 / 3) * arrival.leaseMs)
     }

@@ -1,5 +1,6 @@
 /**
- * The span of one attempt of a `run.do`. An attempt has no claim of its own, so it counts in no metric of messages.
+ * Creates the OpenTelemetry span for one attempt of a workflow's `run.do` callback. The `openTelemetry()` middleware
+ * calls it. Such an attempt is not a claimed message, so it is not counted in the message metrics.
  */
 import { context, trace } from '@opentelemetry/api'
 import type { Delivery } from '../contract/api/delivery.ts'
@@ -9,7 +10,10 @@ import { ATTEMPT, MESSAGE_ID, recordError } from './attributes.ts'
 import { tracer } from './instruments.ts'
 import { creationContextOf } from './processing.ts'
 
-/** The parent is the span that has started the run, because a slow closure outlives the span of its activation. */
+/**
+ * Runs a `run.do` callback inside a `step` span. Its parent is the span that started the run, because a slow callback
+ * can outlive the span of the workflow execution that called it.
+ */
 export async function traceClosure(
   step: string,
   deliveries: readonly Delivery<unknown>[],

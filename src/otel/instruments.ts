@@ -1,17 +1,21 @@
 /**
- * The tracer and the instruments of the providers that are registered now.
+ * Provides the tracer and the metric instruments that the other files in this folder record to, taken from the
+ * currently registered OpenTelemetry providers.
  *
- * The API has no proxy for meters: an instrument that is made before its provider records nothing, for ever. So each use
- * compares the provider with the last one.
+ * The OpenTelemetry API has no proxy for meters, so an instrument that is created before the application registers its
+ * provider never records anything. Each use therefore checks whether the provider has changed, and recreates the
+ * instruments if so.
  */
 import { type Attributes, type Counter, type Meter, metrics, type Tracer, trace, ValueType } from '@opentelemetry/api'
 import { type Destination, keyOf, labelsOf } from './attributes.ts'
 
 export const SCOPE = 'millrace'
 
-/** The bounds that the conventions advise, in seconds. */
+/** The histogram bucket boundaries for durations, in seconds, as the semantic conventions recommend. */
 const DURATIONS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
-/** A message can wait much longer than a handler works. */
+/**
+ * The bucket boundaries for time spent in the queue, in seconds. A message can wait much longer than a handler runs.
+ */
 const WAITS = [0.005, 0.025, 0.1, 0.25, 1, 2.5, 10, 30, 60, 300, 900, 3_600, 21_600]
 
 interface Lanes {
@@ -20,7 +24,10 @@ interface Lanes {
   busy: number
 }
 
-/** An entry stays at 0, because the SDK repeats the last value of a series that has ended. */
+/**
+ * The concurrency counters of each queue. An entry is never deleted and stays at 0, because the SDK would keep
+ * repeating the last value of a series that disappears.
+ */
 const lanesByQueue = new Map<string, Lanes>()
 
 export const tracer: () => Tracer = ofProvider(
@@ -33,7 +40,10 @@ export const instruments = ofProvider(
   (provider) => instrumentsOf(provider.getMeter(SCOPE)),
 )
 
-/** The lanes of this process for a queue. The SDK reads them when it collects. */
+/**
+ * Returns the mutable counters of this process's total and busy concurrency slots for a queue. The SDK reads them when
+ * it collects.
+ */
 export function lanesOf(queue: Destination): Lanes {
   instruments()
   const lanes = lanesByQueue.get(keyOf(queue)) ?? { labels: labelsOf(queue), all: 0, busy: 0 }
@@ -99,9 +109,11 @@ function instrumentsOf(meter: Meter) {
 }
 
 /**
- * Adds the counts of messages that come together in one call, because the SDK sorts and serialises the labels in each.
+ * Wraps a counter, so that additions with the same labels are summed and sent in one call per microtask. Each `add`
+ * call is expensive, because the SDK sorts and serialises its labels.
  *
- * An observable counter would cost less. But if a view drops a label, the SDK keeps the last of its series, and not their sum.
+ * An observable counter would be cheaper still. But if a view drops one of its labels, the SDK keeps the last of the
+ * merged series instead of their sum.
  */
 function gathering(counter: Counter): { add(count: number, labels: Attributes): void } {
   const counts = new Map<Attributes, number>()

@@ -9,8 +9,8 @@ import { traceStage } from './stages.ts'
 
 export interface OpenTelemetryOptions {
   /**
-   * Whether the span that processes one message is a child of the span that has sent it. With false it begins a trace of its own.
-   * It links to that span either way. Default true.
+   * If true, the span that processes a message is a child of the span that enqueued it, so both are in one trace. If
+   * false, it starts a new trace. In both cases, it has a span link to the enqueue span. Default true.
    */
   readonly parent?: boolean
 }
@@ -18,22 +18,31 @@ export interface OpenTelemetryOptions {
 const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
 
 /**
- * Creates a middleware that records spans and metrics, and carries the context of a trace in the headers of messages.
+ * Creates a middleware that records OpenTelemetry spans and metrics for enqueuing and processing messages. It passes
+ * the trace context from producer to consumer in the message's headers.
  *
- * It uses the global providers and the global propagator, also if you register them later. Without an SDK it records nothing.
+ * It uses the global providers and the global propagator, even if you register them later. Without an OpenTelemetry
+ * SDK, it records nothing.
  *
  * | span | lasts for | its parent |
  * |---|---|---|
  * | `send orders` | an enqueue | the active span. Each message of a schedule begins a new trace |
- * | `process orders` | one call of the handler | `send orders`. The span of a batch only links to those of its messages |
+ * | `process orders` | one call of the handler | `send orders`. The span of a batch has no parent, and links to the `send` span of each message |
  * | `step charge` | one attempt of `run.do('charge', …)` | the `send` span that started the run |
  *
- * **Traces.** A `traceparent` that is already in the headers of a message is kept. If the context would make the headers too
- * large, the message is stored without it. The `send` span of a forward is a child of the `process` span of the old message.
- * The span in which you start a worker becomes a link of each `process` span. In a loop or after `receive`, that span lasts
- * until you settle the delivery. The HTTP server does not read the `traceparent` of a request, and creates no span for a client
- * that consumes. Each call of a stage has a span beside the `process` span, such as `stage embed`, or `stage mapPayload` without a `name`.
- * Each call of a handler on a part has a `process` span, and the message that was split has one more, which lasts until its settlement.
+ * **Traces.**
+ *
+ * - A `traceparent` that is already in a message's headers is kept. If the trace context would make the headers too
+ *   large, the message is stored without it.
+ * - When a handler forwards a message, the new `send` span is a child of the old message's `process` span.
+ * - Each `process` span links to the span that was active when you started the worker.
+ * - In a `for await` loop or after `receive()`, the `process` span lasts until you settle the delivery.
+ * - Each call of a stage gets its own span beside the `process` span, such as `stage embed`, or `stage mapPayload` if
+ *   the stage has no `name`.
+ * - For a split message, each handler call on a part has a `process` span. The whole message has one more, which lasts
+ *   until it is settled.
+ * - The HTTP server does not read the `traceparent` of a request, and creates no span for a client that consumes over
+ *   HTTP.
  *
  * | attribute of a span | value |
  * |---|---|
@@ -47,11 +56,14 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * | `error.type` | The name of the error's class, or `_OTHER`. A release is not an error |
  * | `server.address`, `server.port` | The server of the backend, or the first of several nodes |
  *
- * **Metrics.** Ids, keys and payloads never become labels, and all ephemeral queues share the name `(ephemeral)`. The label
- * `messaging.millrace.outcome` of `millrace.attempts` is a `SettledAs`. `millrace.wait.duration` leaves out the `delayMs` of a
- * message, which travels in the header `millrace-delay-ms`. For a requeued dead letter it counts from the first enqueue.
- * The time of a stage counts in `millrace.stage.duration`, and not in `messaging.process.duration`. Both have the label
- * `messaging.millrace.stage`, the latter only for a handler with a `name`.
+ * **Metrics.**
+ *
+ * - Ids, keys and payloads never become labels, and all ephemeral queues share the name `(ephemeral)`.
+ * - `millrace.attempts` has the label `messaging.millrace.outcome`, whose value is a `SettledAs`, such as `acked`.
+ * - `millrace.wait.duration` excludes a message's `delayMs`, which the producer writes to the header
+ *   `millrace-delay-ms`. For a requeued dead letter, it counts from the first enqueue.
+ * - The time in a stage counts in `millrace.stage.duration`, and not in `messaging.process.duration`. Both have the
+ *   label `messaging.millrace.stage`, but the second has it only for a handler with a `name`.
  *
  * @example
  * ```ts

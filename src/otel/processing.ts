@@ -1,8 +1,10 @@
 /**
- * The spans and the metrics of consumers. Each run of a handler has a span.
+ * Records the `process` spans and the consumer metrics for the `openTelemetry()` middleware. Each handler call gets one
+ * span.
  *
- * A delivery without a handler has one from its delivery to its settlement. No code knows in advance whether a handler follows.
- * So that span begins when `contextOf` needs it, or at the settlement, and is dated back.
+ * A delivery without a handler, as in a `for await` loop, gets a span from its delivery to its settlement. At delivery,
+ * it is not yet known whether a handler will follow. So that span is created only when `contextOf` needs it or at the
+ * settlement, with a backdated start time.
  */
 
 import {
@@ -34,26 +36,31 @@ import {
 } from './attributes.ts'
 import { instruments, lanesOf, tracer } from './instruments.ts'
 
-/** A claim does not say when its message became ready. So the producer writes the delay into this header. */
+/**
+ * The header in which the producer records a message's delay. A claim does not say when its message became ready, so
+ * the consumer needs it to compute `millrace.wait.duration`.
+ */
 export const DELAY_HEADER = 'millrace-delay-ms'
 
 type Deliveries = readonly Delivery<unknown>[]
 
-/** One claim, from its delivery on. */
+/** The tracing state of one claim, from its delivery to its settlement. */
 interface Attempt {
-  /** An instant of `performance.now()`. */
+  /** When the message was delivered, as a `performance.now()` value. */
   readonly deliveredAt: number
   leftStageAt?: number
   readonly isChild: boolean
-  /** The span of its last run, or its own. */
+  /** The span of the claim's latest handler call, or of the delivery itself if it has no handler. */
   processing?: Processing
 }
 
 const attempts = new WeakMap<HeldClaim, Attempt>()
 
 /**
- * Returns the context of the span that processes a delivery. In a handler that context is active already. In a loop and after
- * `receive`, enter it yourself. If the queue has no `openTelemetry()`, returns the context in which the message was sent.
+ * Returns the OpenTelemetry context of the span that processes a delivery. Use it in a `for await` loop or after
+ * `receive()`, so that your own spans become children of that span. In a handler, the context is already active.
+ *
+ * If the queue has no `openTelemetry()` middleware, it returns the context in which the message was sent.
  *
  * @example
  * ```ts
@@ -77,7 +84,7 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
   consumed.add(1, labelsOf(held.queue, 'process'))
   const { deliveryCount, enqueuedAt } = held.claim
   if (deliveryCount === 1 && !Number.isNaN(enqueuedAt)) {
-    // Both instants are by the store's clock.
+    // Both timestamps come from the store's clock, so clock skew between processes does not affect the result.
     const waitMs = claimedAtOf(held.claim) - enqueuedAt - (Number(delivery.headers[DELAY_HEADER]) || 0)
     waitDuration.record(Math.max(0, waitMs) / 1_000, labelsOf(held.queue))
   }
@@ -86,12 +93,18 @@ export function onDelivered(delivery: Delivery<unknown>, isChild: boolean): Atte
   return attempt
 }
 
-/** A handler may fail its delivery without throwing. A delivery may also fail in an operator, before user code gets it. */
+/**
+ * Records a failure on the delivery's span. It covers failures that `traceWork` cannot catch: a handler that calls
+ * `fail()` without throwing, and a failure in an operator before the handler.
+ */
 export function onFailed(delivery: Delivery<unknown>, error: unknown, isChild: boolean): void {
   processingOf(delivery, attemptOf(delivery) ?? onDelivered(delivery, isChild)).fail(error)
 }
 
-/** A loop may follow the stage, and its time begins now at the earliest. */
+/**
+ * Records when deliveries leave a stage. If a `for await` loop follows, its processing time is measured from then, so
+ * that it excludes the stage.
+ */
 export function onStageEnded(deliveries: Deliveries): void {
   for (const delivery of deliveries) {
     const attempt = attemptOf(delivery)
@@ -102,7 +115,7 @@ export function onStageEnded(deliveries: Deliveries): void {
 export async function traceWork(deliveries: Deliveries, next: () => Promise<unknown>, isChild: boolean) {
   const processing = new Processing(deliveries, isChild)
   for (const held of processing.claims) {
-    // The replay of a workflow has had no `onDelivered`.
+    // A workflow replay has no entry yet, because `onDelivered` is not called for it.
     const attempt = attempts.get(held) ?? { deliveredAt: processing.startedAt, isChild }
     attempt.processing?.end()
     attempt.processing = processing
@@ -122,13 +135,17 @@ function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
   const { queue, endedAs = 'lost', abortReason } = heldOf(delivery)
   instruments().attempts.add(1, labelsOf(queue, endedAs))
   const processing = processingOf(delivery, attempt)
-  // A handler may go on after its own ack. But one that has lost its messages may never end.
+  // Leave a handler's span open, because the handler may continue after its own ack. End it here only if all its claims
+  // were aborted and are over, because such a handler may never return.
   if (processing.isHandler && !processing.claims.every((held) => held.isOver && held.abortReason)) return
   if (abortReason instanceof LeaseLostError) processing.fail(abortReason)
   processing.end(endedAs)
 }
 
-/** A part that no handler has run belongs to the span of its message. */
+/**
+ * Returns the tracing state of a delivery. A part that no handler has run on has none, and uses the state of its whole
+ * message.
+ */
 function attemptOf(delivery: Delivery<unknown>): Attempt | undefined {
   return attempts.get(heldOf(delivery)) ?? attempts.get((delivery as DeliveryHandle<unknown>).root)
 }
@@ -144,13 +161,15 @@ class Processing {
   readonly isHandler: boolean
   readonly startedAt: number
   readonly #span: Span
-  /** Epoch milliseconds, for a span that is dated back. */
+  /** The start time in epoch milliseconds. Set only for a backdated span. */
   readonly #startTime: number | undefined
   readonly #lanes: { busy: number } | undefined
   #labels: Attributes
   #state: 'running' | 'failed' | 'ended' = 'running'
 
-  /** With `deliveredAt` it is the span of a delivery without a handler. */
+  /**
+   * Starts a `process` span. Pass `deliveredAt` for a delivery without a handler, whose span is backdated to that time.
+   */
   constructor(deliveries: Deliveries, isChild: boolean, deliveredAt?: number) {
     this.claims = deliveries.map(heldOf)
     const { queue, step } = this.claims[0] as HeldClaim
@@ -185,7 +204,7 @@ class Processing {
     const durationMs = performance.now() - this.startedAt
     const held = this.claims[0] as HeldClaim
     let ownMs = this.isHandler ? durationMs : timeWithoutStages(held, durationMs)
-    // Alerts count the errors of this metric. So a failure before the handler counts too, with no time.
+    // Record a failure before the handler with a duration of 0, because alerts count the errors of this metric.
     if (hasFailed && !hasReachedHandler(failedPartOf(held))) ownMs ??= 0
     if (ownMs !== undefined) instruments().processDuration.record(ownMs / 1_000, this.#labels)
     if (outcome) this.#span.setAttribute(OUTCOME, outcome)
@@ -197,7 +216,10 @@ function hasReachedHandler({ step }: HeldClaim): boolean {
   return step !== undefined && step.stage === undefined
 }
 
-/** The time of a message in a loop or with a subscriber. `undefined` if it has ended in a stage, or a handler has its own time. */
+/**
+ * Returns how long a `for await` loop or a subscriber has worked on a message, excluding upstream stages. Returns
+ * `undefined` if the message ended in a stage, or if a handler has recorded its own duration.
+ */
 function timeWithoutStages(held: HeldClaim, durationMs: number): number | undefined {
   if (held.isSplit || held.step?.stage !== undefined) return undefined
   if (held.stagesPassed === 0) return durationMs
@@ -206,8 +228,9 @@ function timeWithoutStages(held: HeldClaim, durationMs: number): number | undefi
 }
 
 /**
- * The active span is no parent, because it may be that of the program's start. The conventions ask for a link to it, and for one to
- * the creation context of each message, also if that is the parent.
+ * Returns the parent context and the links for a consumer span. The active span is never the parent, because it may be
+ * the span of the program's startup. As the semantic conventions require, the span links to the active span, and to
+ * each message's creation context, even if that is also the parent.
  */
 export function relativesOf(deliveries: Deliveries, isChild: boolean): { parent: Context; links: Link[] } {
   const ambient = trace.getSpanContext(context.active())
@@ -226,14 +249,20 @@ export function creationContextOf({ headers }: Delivery<unknown>): Context {
   return propagation.extract(contextWithoutTrace(), headers)
 }
 
-/** Drops the span and the baggage of the active context. Keeps its other values, such as the scopes of an error tracker. */
+/**
+ * Returns the active context without its span and baggage. Its other values, such as the scopes of an error tracker,
+ * are kept.
+ */
 function contextWithoutTrace(): Context {
   const active = context.active()
   const hasTrace = trace.getSpan(active) ?? propagation.getBaggage(active)
   return hasTrace ? propagation.deleteBaggage(trace.deleteSpan(active)) : active
 }
 
-/** After a cancel or a `RetryAfter` the messages go back, and no attempt has failed. */
+/**
+ * Returns whether an error only releases the messages, as after a shutdown, a cancel or a `RetryAfter`. No attempt has
+ * failed then, so the span records no error.
+ */
 export function isRelease(claims: readonly HeldClaim[], error: unknown): boolean {
   const isCancelled = ({ abortReason }: HeldClaim) => abortReason && !(abortReason instanceof LeaseLostError)
   return cooldownMsOf(error) !== undefined || claims.every(isCancelled)

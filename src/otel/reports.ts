@@ -1,5 +1,6 @@
 /**
- * Turns the reports of a pipeline into counters. A gauge would keep its last value after the pipeline has ended.
+ * Defines `recordReports`, the public function that exports a pipeline's periodic reports (`onReport`) as OpenTelemetry
+ * metrics. It uses counters rather than gauges, because a gauge would keep its last value after the pipeline has ended.
  */
 
 import type { FlowReport, StepCounts } from '../contract/monitoring/report.ts'
@@ -13,12 +14,17 @@ const BOTTLENECK = 'messaging.millrace.bottleneck'
 const STATES = { working: 'working', waiting: 'waiting', heldUp: 'held_up', limited: 'limited' } as const
 
 /**
- * Creates an `onReport` that records each report as metrics. It needs no middleware.
+ * Returns a callback for the `onReport` option, which records each report of a pipeline as OpenTelemetry metrics. The
+ * argument names the pipeline in those metrics. It works without the `openTelemetry()` middleware.
  *
- * `millrace.step.time` adds up the seconds of all lanes of a step, by the label `messaging.millrace.state`: `working`, `waiting`,
- * `held_up` or `limited`. `millrace.bottleneck.time` has the `kind` of the bottleneck in `messaging.millrace.bottleneck`.
- * `millrace.step.outcomes` counts by `messaging.millrace.outcome`: `succeeded`, `failed` or `refused`. The successes of a source are its acks.
- * All metrics have the labels `messaging.millrace.pipeline` and `messaging.millrace.stage`.
+ * - `millrace.step.time` sums the seconds of all concurrency slots of a step. Its label `messaging.millrace.state` is
+ *   `working`, `waiting`, `held_up` or `limited`.
+ * - `millrace.bottleneck.time` counts seconds by the `kind` of the bottleneck, in the label
+ *   `messaging.millrace.bottleneck`.
+ * - `millrace.step.outcomes` counts messages by the label `messaging.millrace.outcome`: `succeeded`, `failed` or
+ *   `refused`. For a source, `succeeded` counts its acks.
+ *
+ * The labels `messaging.millrace.pipeline` and `messaging.millrace.stage` name the pipeline and the step.
  *
  * @example
  * ```ts

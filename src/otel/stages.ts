@@ -1,5 +1,6 @@
 /**
- * The span and the duration of one call of a stage. The message goes on after it, so the call counts in no metric of messages.
+ * Records the span and the duration of one call of a stage, such as `mapPayload`, for the `openTelemetry()` middleware.
+ * The message continues downstream afterwards, so the call is not counted in the per-message metrics.
  */
 import { type Attributes, context, trace } from '@opentelemetry/api'
 import type { Delivery } from '../contract/api/delivery.ts'

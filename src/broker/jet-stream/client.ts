@@ -1,4 +1,8 @@
-/** A connection to NATS, as the adapter sees it: its calls, its errors, and its silence. */
+/**
+ * Declares the subset of the NATS client that the JetStream adapter uses, so that Millrace need not depend on that
+ * package. Also provides the adapter's helpers for sending a request, classifying an error as permanent or transient,
+ * and detecting a lost response.
+ */
 import { REAL_CLOCK, type Timer } from '../../contract/runtime/clock.ts'
 import { refusal } from '../answers.ts'
 
@@ -26,7 +30,7 @@ export interface NatsClient {
 export const NANOS_PER_MS = 1_000_000
 /** How long JetStream may take to answer a request that has reached the server. */
 const ANSWER_MS = 1_000
-/** After this time a request is lost, even if the pings behind it have no answer either. */
+/** After this time, a request counts as lost even if the pings sent after it are unanswered too. */
 const LOST_MS = 60_000
 
 export function judged(client: NatsClient, error: Error): Error {
@@ -34,10 +38,12 @@ export function judged(client: NatsClient, error: Error): Error {
 }
 
 /**
- * Calls `work` when the answer to a request is lost. The server may take `waitMs` for the request.
+ * Calls `work` when the response to a request must be considered lost. `waitMs` is how long the server may legitimately
+ * hold the request. Stop the returned timer when the response arrives.
  *
- * A timer alone would blame the server for a slow link, or for a blocked event loop. But a ping travels in line with all other
- * data. The first pong shows that the server has the request, and the second that its answer would have come by now.
+ * A plain timeout would also fire on a slow network, or after a blocked event loop. So the function sends pings, which
+ * travel in order with all other data. The first pong proves that the server has received the request. A second pong,
+ * one wait later, proves that the response would have arrived by now.
  */
 export function afterSilence(client: NatsClient, waitMs: number, work: () => void): Timer {
   let isStopped = false
@@ -46,7 +52,10 @@ export function afterSilence(client: NatsClient, waitMs: number, work: () => voi
     timer.stop()
     timer = REAL_CLOCK.after(waitMs + ANSWER_MS, () => ping(giveUp))
   }
-  /** The client rejects a ping when its connection ends, and the answer is lost then too. */
+  /**
+   * Sends a ping, and calls `onPong` when it is answered. The client rejects a ping when the connection drops, which
+   * also loses the awaited response.
+   */
   function ping(onPong: () => void): void {
     timer = REAL_CLOCK.after(LOST_MS, giveUp)
     Promise.resolve(client.flush?.()).then(() => isStopped || onPong(), giveUp)

@@ -1,23 +1,32 @@
-/** A consumer of JetStream: its subjects, and what the server has last said about its settings and its backlog. */
+/**
+ * Reads and caches the server's information about a JetStream consumer, such as its `ack_wait`, its `max_deliver` and
+ * its backlog. It also checks that these settings are safe for Millrace. `puller.ts` and `jet-stream.ts` use it.
+ */
 
 import { InvalidOptionError } from '../../contract/errors/errors.ts'
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import { refusal } from '../answers.ts'
 import { judged, NANOS_PER_MS, type NatsClient, request } from './client.ts'
 
-/** A cluster that restarts or elects a leader can deny a consumer that it has. So a known consumer must be missing this long. */
+/**
+ * How long a previously found consumer must be missing before that counts as permanent. A cluster that is restarting or
+ * electing a leader can briefly report an existing consumer as not found.
+ */
 const MISSING_MS = 10_000
 
 export interface ConsumerInfo {
   readonly ackWaitMs: number
-  /** With `backoff`, the lease of each delivery. The last one holds for all further deliveries. */
+  /**
+   * The consumer's `backoff` setting, which JetStream uses as the lease of each successive delivery. The last entry
+   * applies to all further deliveries.
+   */
   readonly backoffMs: readonly number[]
   readonly maxDeliver: number | undefined
   readonly maxBatch: number
   readonly maxWaitMs: number
   /** How many messages have never been delivered. */
   readonly pending: number
-  /** Why the server withholds those messages, if it does. */
+  /** Why the server withholds the pending messages, such as a paused consumer. `undefined` if it does not. */
   readonly blockedBy: string | undefined
 }
 
@@ -32,12 +41,15 @@ export class Consumer {
     this.subjectOf = subjectOf
   }
 
-  /** `undefined` before the first read. */
+  /** The result of the last successful `read()`. `undefined` before the first. */
   get info(): ConsumerInfo | undefined {
     return this.#info
   }
 
-  /** Rejects with an error of Millrace if the consumer is missing, or cannot keep the promise. */
+  /**
+   * Fetches the consumer's information from the server. Rejects with a Millrace error, which fails the source, if the
+   * consumer is missing or is not a pull consumer with explicit acks.
+   */
   async read(): Promise<ConsumerInfo> {
     const subject = this.subjectOf('INFO')
     const { data } = await request(this.client, subject, '').catch((error) =>
@@ -53,14 +65,18 @@ export class Consumer {
     return this.#info
   }
 
-  /** The user may remove a refused limit, and start again. */
+  /**
+   * Forgets the cached `max_deliver`. After the source has refused that limit, the user may remove it and restart the
+   * source.
+   */
   forgetLimit(): void {
     this.#info &&= { ...this.#info, maxDeliver: undefined }
   }
 
   /**
-   * Rejects with an error of Millrace if the user may not pull. The client reports that only for a request, and a pull is none. So
-   * this request is a malformed pull, which claims no message.
+   * Rejects with a Millrace error if the NATS user lacks the permission to pull. The client reports a permission error
+   * only for `request()`, and real pulls use `publish()`. So this sends a deliberately malformed pull as a request,
+   * which claims no message.
    */
   async checkPermission(): Promise<void> {
     await request(this.client, this.subjectOf('MSG.NEXT'), '{').catch((error) =>
@@ -68,7 +84,10 @@ export class Consumer {
     )
   }
 
-  /** The delay to name in a NAK. With `backoff`, the server adds the difference between this delivery's lease and `ack_wait`. */
+  /**
+   * Returns the delay to send in a NAK, so that the real delay is `delayMs`. If the consumer has a `backoff`, the
+   * server adds the difference between this delivery's lease and `ack_wait`, so that is subtracted here.
+   */
   nakDelayMs(deliveryCount: number, delayMs: number): number {
     const { backoffMs = [], ackWaitMs = 0 } = this.#info ?? {}
     return delayMs + ackWaitMs - (backoffMs[deliveryCount - 1] ?? backoffMs.at(-1) ?? ackWaitMs)
@@ -80,7 +99,10 @@ export class Consumer {
   }
 }
 
-/** Throws if the server would deliver a message again while its lease still runs. */
+/**
+ * Throws if `leaseMs` exceeds the consumer's `ack_wait` or shortest `backoff`. The server would then redeliver a
+ * message while Millrace still holds its lease.
+ */
 export function checkLease({ ackWaitMs, backoffMs }: ConsumerInfo, leaseMs: number): void {
   const shortestMs = Math.min(ackWaitMs, ...backoffMs)
   if (leaseMs <= shortestMs) return
@@ -115,7 +137,8 @@ interface InfoAnswer {
 
 function infoOf(answer: InfoAnswer): ConsumerInfo {
   const { ack_policy, ack_wait, deliver_subject, backoff, max_deliver = 0, max_batch, max_expires = 0 } = answer.config
-  // With another policy, a message would be gone before its handler has ended.
+  // Require a pull consumer with explicit acks. With another ack policy, a message could be removed before its handler
+  // has finished.
   if (ack_policy !== 'explicit' || deliver_subject) {
     const cause = deliver_subject ? 'it has a deliver_subject' : `its ack_policy is ${ack_policy}`
     throw new InvalidOptionError('jetStream.consumer', answer.name, `a pull consumer with explicit acks (${cause})`)

@@ -1,21 +1,27 @@
-/** Gives each consumer of an adapter its own puller. Several sources may share an adapter, each with its own lease and stop. */
+/**
+ * Creates a separate `Puller` for each consumer of an SQS or JetStream adapter, and stops it when that consumer's
+ * signal aborts. Several sources may share one adapter, and each has its own lease duration and its own shutdown.
+ */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { ReceiveTerms } from '../broker.ts'
 import type { Intake, Message } from './intake.ts'
 
-/** A little more than a pull of JetStream lasts. A silent one must not keep the messages claimed. */
+/**
+ * How long releases wait for the last pending requests during a shutdown. It is slightly longer than a JetStream pull,
+ * and keeps an unanswered pull from delaying the releases further.
+ */
 const LAST_REQUESTS_MS = 1_500
 
 export interface Puller {
   readonly intake: Intake
   receive(max: number, terms: ReceiveTerms): Promise<Message[]>
-  /** Fulfils when the puller holds no message, and can get none. */
+  /** Resolves when the puller has released all its messages, and has no request left that could bring more. */
   stop(): Promise<void>
 }
 
 export class Pullers {
   readonly make: (leaseMs: number) => Puller
-  /** The signal of the terms stands for the consumer. */
+  /** The puller of each running consumer. A consumer is identified by the abort signal in its `ReceiveTerms`. */
   readonly #running = new Map<AbortSignal, Puller>()
   readonly #stops = new Map<Puller, Promise<unknown>>()
 
@@ -35,7 +41,11 @@ export class Pullers {
     return puller.receive(max, terms)
   }
 
-  /** Returns a promise during a stop. An open request would get a released message again, which costs its position and a delivery. */
+  /**
+   * While all consumers are shutting down, returns a promise that resolves when their pending requests have ended.
+   * Await it before a release. A pending request would receive the released message again, which costs the message its
+   * position and a delivery.
+   */
   afterLastRequests(): Promise<void> | undefined {
     if (this.#stops.size === 0 || this.#running.size > 0) return undefined
     const requests = [...this.#stops.keys()].map(({ intake }) => intake.whenRequestsEnded())

@@ -1,25 +1,33 @@
 /**
- * One channel to RabbitMQ, which has no leases and no delays. The channel owns each of its messages until it settles that message:
+ * Wraps one AMQP channel, and adds the leases and delayed retries that RabbitMQ lacks by using local timers.
+ * `subscription.ts` creates it. The channel tracks each message until it has acked or requeued it:
  *
  *     arrived ──claim──▶ claimed ──release with a delay──▶ delayed
  *
- * A message goes back to the queue when its lease or its delay is over. One that has only arrived waits without a limit.
+ * A message is requeued when its lease expires or its delay elapses. A message that has arrived but is not claimed yet
+ * has no time limit.
  */
 import { Alarm, REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.ts'
 import type { Load } from '../load.ts'
 import type { AmqpChannel, AmqpMessage } from './client.ts'
 
-/** From RabbitMQ 4.3 on, only a `'retry'` counts towards the delivery limit of a quorum queue. */
+/**
+ * The two ways to requeue a message. From RabbitMQ 4.3 on, only `'retry'` counts towards the delivery limit of a quorum
+ * queue.
+ */
 type Requeue = 'release' | 'retry'
 type Settlement = Requeue | 'ack' | 'dead-letter'
 
-/** A message with its channel, because its tag would mean another message on any other channel. */
+/**
+ * A message together with the channel that delivered it. A delivery tag is valid only on that channel, and would
+ * identify a different message on another.
+ */
 export interface Arrived {
   readonly channel: RabbitChannel
   readonly message: AmqpMessage
 }
 
-/** The prefetch of one subscription. */
+/** The prefetch window of one AMQP subscription: its prefetch count, and how many of its messages are unsettled. */
 export interface Window {
   readonly size: number
   unsettled: number
@@ -29,14 +37,19 @@ export class RabbitChannel {
   readonly amqp: AmqpChannel
   readonly delayed: Load
   readonly onClosed: () => void
-  /** Gets each claimed message that goes back without a settlement. */
+  /**
+   * Called for each claimed message that returns to the queue without a settlement, because its lease has expired or
+   * the channel has closed.
+   */
   readonly onLost: (message: AmqpMessage) => void
   readonly #unsettled = new Map<AmqpMessage, Window | undefined>()
   readonly #leases = new Map<AmqpMessage, number>()
   readonly #delays = new Map<AmqpMessage, Timer>()
   readonly #alarm = new Alarm(clock, () => this.#endLeases())
   #closedBy: Error | undefined
-  /** Settlements wait while a hold lasts. */
+  /**
+   * The number of running `holdSettlements` calls. While it is above 0, acks and requeues are buffered instead of sent.
+   */
   #holds = 0
   readonly #heldBack: (() => unknown)[] = []
 
@@ -61,7 +74,7 @@ export class RabbitChannel {
     return this.#leases.size > 0
   }
 
-  /** A fetched message has no window. */
+  /** Registers a received message. `window` is `undefined` if the message was fetched with `get` instead of pushed. */
   onArrived(message: AmqpMessage, window: Window | undefined): void {
     this.#unsettled.set(message, window)
     if (window) window.unsettled += 1
@@ -71,7 +84,10 @@ export class RabbitChannel {
     return this.#unsettled.get(message)
   }
 
-  /** Each of these calls returns false if the channel does not own the message any more. */
+  /**
+   * Starts or renews the lease of a message. This method and the following ones return false if the channel no longer
+   * holds the message.
+   */
   claim(message: AmqpMessage, leaseMs: number): boolean {
     if (!this.#unsettled.has(message)) return false
     const endsAt = clock.now() + leaseMs
@@ -112,7 +128,10 @@ export class RabbitChannel {
     return true
   }
 
-  /** Sends no settlement until `work` has ended, for `maxMs` at most. So RabbitMQ pushes nothing into a full prefetch. */
+  /**
+   * Buffers all acks and requeues until `work` has finished, or for `maxMs` at most. A full prefetch then stays full,
+   * so RabbitMQ pushes no new message meanwhile.
+   */
   async holdSettlements(maxMs: number, work: () => Promise<unknown>): Promise<void> {
     let isHolding = true
     const end = (): void => {
@@ -129,7 +148,10 @@ export class RabbitChannel {
     }
   }
 
-  /** RabbitMQ requeues all messages of a closed channel. Never rejects, because a channel that cannot close is lost already. */
+  /**
+   * Closes the channel, which makes RabbitMQ requeue all its unsettled messages. Never rejects, because a channel that
+   * fails to close is already broken.
+   */
   async close(reason?: Error): Promise<void> {
     if (this.#closedBy) return
     this.#flush()
@@ -151,7 +173,7 @@ export class RabbitChannel {
       else this.amqp.nack(message, false, how !== 'dead-letter')
       return true
     } catch {
-      // The channel is closing, which ends the claim.
+      // The call throws if the channel is closing. RabbitMQ then requeues the message, so the claim has ended.
       return false
     }
   }

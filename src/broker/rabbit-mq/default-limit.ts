@@ -1,8 +1,9 @@
 /**
- * Finds out whether a queue of RabbitMQ 4 has the default `delivery-limit`, which only a quorum queue has.
+ * Detects whether a queue on RabbitMQ 4 is a quorum queue, and therefore has the default `delivery-limit` of 20.
+ * `rabbit-mq.ts` calls it if the user has not passed `deliveryLimit`.
  *
- * AMQP has no call that shows the type of a queue. But a subscription with the argument of a stream is refused before it gets a message,
- * and the refusal names the type. That needs only the permission to read.
+ * AMQP has no call that returns a queue's type. But RabbitMQ refuses a subscription with a stream-only argument before
+ * it delivers any message, and its error names the queue's type. This trick needs only the read permission.
  */
 import type { AmqpChannel } from './client.ts'
 
@@ -10,9 +11,12 @@ export const NO_LIMIT = -1
 const DEFAULT_LIMIT = 20
 const OF_STREAM = { arguments: { 'x-stream-offset': 'next' } }
 
-/** Closes the channel. Rejects if the queue is missing or out of reach. */
+/**
+ * Returns the queue's default delivery limit, or `NO_LIMIT`. The channel is closed afterwards. Rejects if the queue is
+ * missing or unreachable.
+ */
 export async function findDefaultLimit(channel: AmqpChannel, queue: string): Promise<number> {
-  // The refusal also comes as an event.
+  // amqplib also emits the expected refusal as an `'error'` event, which must have a listener.
   channel.on('error', () => {})
   try {
     await channel.prefetch(1)

@@ -1,14 +1,21 @@
-/** The prefetch that the flows of an adapter need. It outlasts an outage. */
+/**
+ * Computes the prefetch count for the RabbitMQ adapter, from the peak number of messages that its pipelines have wanted
+ * at once. `rabbit-mq.ts` owns the `Demand` object, so the value survives a reconnect, and `subscription.ts` applies
+ * it.
+ */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 
 export const MAX_PREFETCH = 65_535
-/** A pushed message that waits so long is kept from other workers, and nears the server's `consumer_timeout`. */
+/**
+ * How long a pushed message may wait unrequested before the adapter tries to lower its prefetch. Such a message is
+ * unavailable to other workers, and approaches the server's `consumer_timeout`.
+ */
 export const MAX_UNWANTED_MS = 60_000
 
 export class Demand {
   readonly fixedPrefetch: number | undefined
   #peak = 1
-  /** When a flow last wanted more than half of the peak, and the most that any has wanted since. */
+  /** When a pipeline last wanted more than half of the peak. `#peakSince` is the highest demand since then. */
   #neededAt = 0
   #peakSince = 1
 
@@ -28,7 +35,10 @@ export class Demand {
     this.#peakSince = 1
   }
 
-  /** Forgets the peak if a pushed message has waited too long, and no flow has needed the prefetch since its arrival. */
+  /**
+   * Lowers the peak to the recent demand, and returns true, if the message that arrived at `arrivedAt` has waited too
+   * long, and no pipeline has needed the high prefetch since then.
+   */
   tryShrink(arrivedAt: number): boolean {
     if (arrivedAt <= this.#neededAt || clock.now() - arrivedAt < MAX_UNWANTED_MS) return false
     this.#peak = this.#peakSince

@@ -1,4 +1,7 @@
-/** Reads the fields of a message of RabbitMQ, and counts its deliveries. */
+/**
+ * Converts an amqplib message to a `BrokerMessage` for `rabbit-mq.ts`. It also counts each message's deliveries,
+ * because RabbitMQ does not always report them.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import type { BrokerMessage } from '../broker.ts'
 import { MAX_WAITING } from '../load.ts'
@@ -12,35 +15,42 @@ export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryC
     if (typeof value !== 'object') headers[header] = String(value)
   headers['amqp-routing-key'] = fields.routingKey
   return {
-    // Not the digest, because a forward would then drop the second of two equal messages.
+    // Without a `messageId`, use a random id rather than a hash of the body. With a hash, a forward would drop the
+    // second of two identical messages as a duplicate.
     id: messageId ? String(messageId) : randomUUID(),
     receipt,
     bytes: content,
     deliveryCount,
-    // AMQP asks for seconds, but many producers send `Date.now()`.
+    // AMQP specifies the timestamp in seconds, but many producers send `Date.now()` in milliseconds.
     enqueuedAt: typeof timestamp === 'number' ? timestamp * (timestamp < 1e11 ? 1_000 : 1) : undefined,
     headers,
     raw,
   }
 }
 
-/** How often a quorum queue has delivered the message before. A classic queue passes the producer's header on. */
+/**
+ * Returns the `x-delivery-count` header, which says how often a quorum queue has delivered the message before. On a
+ * classic queue, the header can only come from the producer.
+ */
 export function countInHeader({ properties }: AmqpMessage): number {
   const count = properties.headers?.['x-delivery-count']
   return typeof count === 'number' && count >= 0 && count < 2 ** 31 ? Math.floor(count) : 0
 }
 
 /**
- * A classic queue only marks a message as redelivered, and RabbitMQ 4.3 counts no consumer timeout. Without a count, no backoff would grow
- * and no limit would be reached.
+ * Counts the deliveries of each message in this process, where RabbitMQ does not. A classic queue only flags a message
+ * as redelivered, and RabbitMQ 4.3 does not count a consumer timeout. Without a count, the backoff would never grow,
+ * and no attempt limit would be reached.
  */
 export class DeliveryCounts {
-  /** Messages with the same id and body share an entry. */
+  /** The counts of requeued messages, by a hash of their id and body. Identical messages share one list. */
   readonly #released = new Map<string, { count: number; inHeader: number; hasFailed: boolean }[]>()
   readonly #claimed = new WeakMap<AmqpMessage, number>()
   #hasHeaderRisen = false
 
-  /** The message goes back to its queue. Only the first call for a delivery counts. */
+  /**
+   * Remembers the count of a message that is going back to its queue. Further calls for the same delivery are ignored.
+   */
   keep(message: AmqpMessage, hasFailed: boolean): void {
     const count = this.#claimed.get(message)
     if (count === undefined) return
@@ -65,7 +75,8 @@ export class DeliveryCounts {
     const [last, inHeader] = [counts.shift(), countInHeader(message)]
     if (counts.length === 0) this.#released.delete(digest)
     if (last && inHeader > last.inHeader) this.#hasHeaderRisen = true
-    // A header that never rises is one that a producer has copied.
+    // Trust the header only after seeing it increase. Until then, it may be a value that a producer has copied from
+    // another message.
     if (last && !this.#hasHeaderRisen) return 1 + last.count
     if (last?.hasFailed && inHeader === last.inHeader) return 1 + last.count
     return 1 + (inHeader || (last?.count ?? 1))

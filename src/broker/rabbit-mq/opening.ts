@@ -1,8 +1,9 @@
 /**
- * Opens one subscription. `amqplib` has no time limits, so after a lease without an answer, a second try runs on another channel.
+ * Opens the RabbitMQ subscription for `rabbit-mq.ts`, and retries if the server does not respond. `amqplib` has no
+ * timeouts, so after one lease period without a response, another try starts on a new channel.
  *
- * The first try that RabbitMQ confirms wins, and only then do the others close. An earlier close could end the only subscription of
- * an auto-delete queue, and RabbitMQ would delete that queue.
+ * The first try that RabbitMQ confirms wins, and only then are the others closed. Closing one earlier could end the
+ * only subscription of an auto-delete queue, and RabbitMQ would delete that queue.
  */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import type { ReceiveTerms } from '../broker.ts'
@@ -20,10 +21,14 @@ export class Opening {
     this.openChannel = openChannel
   }
 
-  /** Fulfils with the same subscription in each call. Rejects if the last try has failed. */
+  /**
+   * Starts a try if one is due. Every call resolves to the same winning subscription, or rejects if the latest try has
+   * failed.
+   */
   subscribe({ leaseMs, signal }: ReceiveTerms): Promise<Subscription> {
     if (!this.#isDecided && clock.now() >= this.#triesAgainAt) {
-      // The pauses grow, because the client keeps each try during an outage, and a connection has only so many channels.
+      // Back off exponentially, because the client queues each try during an outage, and a connection has a limited
+      // number of channels.
       this.#triesAgainAt = clock.now() + leaseMs * 2 ** this.#tries
       void this.#try(++this.#tries, signal)
     }
@@ -38,7 +43,8 @@ export class Opening {
   async #try(number: number, consumer: AbortSignal): Promise<void> {
     try {
       const subscription = await this.openChannel()
-      // After an outage all tries get their channels at once. Messages on a second channel would each lose a delivery.
+      // Only the latest try may subscribe. After an outage, all tries get their channels at once, and each message
+      // pushed to a second channel would waste a delivery.
       if (this.#isDecided || number < this.#tries) return await subscription.close()
       this.#open.add(subscription)
       await subscription.join(consumer)

@@ -1,12 +1,17 @@
 /**
- * Notices that a flow requests no messages, as with a concurrency of 0. The adapter gets no call then, so only a timer can tell.
+ * Detects that a pipeline has stopped requesting messages, for example at a concurrency of 0, so that `subscription.ts`
+ * can return its prefetched messages to RabbitMQ. The adapter receives no calls in that state, so only a timer can
+ * detect it.
  *
  *     running ──a minute without a request──▶ paused ──a request──▶ running
  */
 import { REAL_CLOCK as clock, type Timer } from '../../contract/runtime/clock.ts'
 import { MAX_UNWANTED_MS } from './demand.ts'
 
-/** A call that fails has closed the channel, which the next receive reports. */
+/**
+ * The subscription's operations for giving up and restoring its prefetch. Their errors can be ignored, because a failed
+ * call closes the channel, which the next `receive` reports.
+ */
 interface Prefetch {
   hasSurplus(): boolean
   giveBack(): Promise<void>
@@ -17,14 +22,16 @@ export class Pause {
   readonly prefetch: Prefetch
   #requestedAt = 0
   #timer: Timer | undefined
-  /** Set while the flow is paused. */
+  /** Set while the pipeline is paused. Resolves when the prefetched messages have been returned. */
   #givingBack: Promise<void> | undefined
 
   constructor(prefetch: Prefetch) {
     this.prefetch = prefetch
   }
 
-  /** Returns a promise if the request ends a pause. */
+  /**
+   * Records a request for messages. If it ends a pause, returns a promise that resolves when the prefetch is restored.
+   */
   onRequest(): Promise<void> | undefined {
     const givingBack = this.#givingBack
     this.#givingBack = undefined

@@ -1,17 +1,23 @@
 /**
- * Requeues the messages of a stop, so that a quorum queue keeps their order.
+ * Requeues many messages so that a quorum queue keeps their order. `subscription.ts` uses it during a shutdown, and
+ * when a paused pipeline returns its prefetched messages.
  *
- * When about 32 settlements of a channel are on their way to such a queue, RabbitMQ groups the further ones by subscription, and
- * each fetch counts as a subscription. AMQP confirms no requeue. So they go in small groups, and the queue's length shows their arrival.
+ * When about 32 settlements from one channel are in transit to a quorum queue, RabbitMQ groups any further ones by
+ * subscription, which reorders them. Each fetched message counts as its own subscription. AMQP does not confirm a
+ * requeue. So the messages are sent in small groups, and the queue's length is polled to see when each group has
+ * arrived.
  */
 import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { Arrived } from './channel.ts'
 import { type AmqpChannel, openChannel, type RabbitMqClient } from './client.ts'
 
 const GROUP_SIZE = 15
-/** The rest then goes at once, because a stop has a deadline. */
+/** How long messages are sent in groups. The rest is then sent at once, because a shutdown has a deadline. */
 const MAX_PACING_MS = 3_000
-/** About half a second. A group that does not show by then has gone to another consumer, so no order is left to keep. */
+/**
+ * How often to poll for a group's arrival, about half a second in total. If the queue has not grown by then, another
+ * consumer has taken the messages, so there is no order left to keep.
+ */
 const MAX_POLLS = 30
 
 export class Returns {
@@ -19,20 +25,23 @@ export class Returns {
   readonly queue: string
   readonly cancelled: Promise<unknown>
   readonly #waiting: Arrived[] = []
-  /** The subscriptions of all messages so far. A fetched message stands for its own. */
+  /** The distinct subscriptions from which the messages came. Each fetched message counts as a separate one. */
   readonly #origins = new Set<unknown>()
   #count = 0
   #hasOtherConsumers = false
   #sending: Promise<void> | undefined
 
-  /** Before `cancelled` has fulfilled, RabbitMQ would push a requeued message to this worker again. */
+  /**
+   * `cancelled` resolves when the worker's subscriptions are cancelled. Until then, RabbitMQ would push a requeued
+   * message straight back to this worker.
+   */
   constructor(client: RabbitMqClient, queue: string, cancelled: Promise<unknown>) {
     this.client = client
     this.queue = queue
     this.cancelled = cancelled
   }
 
-  /** Fulfils when no message waits. Never rejects. */
+  /** Set while messages are being requeued. Resolves when all have been sent, and never rejects. */
   get sending(): Promise<void> | undefined {
     return this.#sending
   }
@@ -50,7 +59,10 @@ export class Returns {
     this.#sending = undefined
   }
 
-  /** Reads the length on a channel of its own, because RabbitMQ closes that channel if the user lacks the permission. */
+  /**
+   * Sends the messages in groups, if their order is at risk. It reads the queue's length on a separate channel, because
+   * RabbitMQ closes the channel if the user lacks that permission.
+   */
   async #pace(): Promise<void> {
     await this.cancelled
     const isPlain = this.#origins.size === 1 && this.#count <= GROUP_SIZE
@@ -61,7 +73,7 @@ export class Returns {
     try {
       await this.#sendGroups(observer)
     } finally {
-      // Not awaited, because a message that came meanwhile would miss its group.
+      // Do not await the close, because a message that was added meanwhile would miss the grouped sending.
       observer.close().then(undefined, () => {})
     }
   }
@@ -70,7 +82,7 @@ export class Returns {
     const sending = this.#sending
     const readLength = async (): Promise<number> => (await observer.checkQueue?.(this.queue))?.messageCount ?? 0
     let length = await readLength()
-    // The first message goes alone, because many acks may still be on their way.
+    // Send the first message alone, because many acks may still be in transit.
     for (let size = 1; size > 0 && this.#sending === sending; size = this.#nextGroupSize) {
       const [before, expected] = [length, length + this.#send(size)]
       for (let polls = 0; length < expected; polls += 1) {
@@ -82,14 +94,14 @@ export class Returns {
     }
   }
 
-  /** Two channels keep no order. */
+  /** The size of the next group. A group never spans two channels, because there is no order between channels. */
   get #nextGroupSize(): number {
     const group = this.#waiting.slice(0, GROUP_SIZE)
     const end = group.findIndex(({ channel }) => channel !== group[0]?.channel)
     return end < 0 ? group.length : end
   }
 
-  /** Returns how many messages it has requeued. */
+  /** Requeues the next `count` messages. Returns how many of them their channel still held. */
   #send(count: number): number {
     return this.#waiting.splice(0, count).filter(({ channel, message }) => channel.send(message, 'release')).length
   }

@@ -1,9 +1,11 @@
 /**
- * The subscription of an adapter, from its first receive to the stop of its last consumer. A gap in between could delete an
- * auto-delete queue, or hand a queue with a single active consumer to the standby.
+ * Receives messages from one RabbitMQ queue, and buffers them until `rabbit-mq.ts` takes them for a `receive()`. It
+ * stays subscribed from the adapter's first `receive()` until its last consumer shuts down. Any gap could delete an
+ * auto-delete queue, or hand a single-active-consumer queue to a standby.
  *
- * While the prefetch is full and cannot grow, a second channel fetches messages one by one. That needs its own channel, because some
- * queues refuse a fetch by closing the channel. Two channels keep no order, so no settlement may cause a push during a fetch.
+ * While the prefetch is full and cannot grow, further messages are fetched one by one with `basic.get`. That uses a
+ * second channel, because some queues refuse a fetch by closing the channel. There is no order between two channels, so
+ * settlements are held back during a fetch, to prevent a push.
  */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { ReceiveTerms } from '../broker.ts'
@@ -24,9 +26,15 @@ import { Pause } from './pause.ts'
 import { PUSH_MS, Pushes } from './pushes.ts'
 import { Returns } from './returns.ts'
 
-/** The push that follows an ack needs a moment. */
+/**
+ * The minimum wait for a message, even with a `waitMs` of 0, because the push that follows an ack takes a moment to
+ * arrive.
+ */
 const MIN_WAIT_MS = 10
-/** No push announces the messages behind a full prefetch. */
+/**
+ * How often to fetch while waiting. When the prefetch is full, RabbitMQ pushes nothing that would announce new
+ * messages.
+ */
 const POLL_MS = 200
 
 export class Subscription {
@@ -45,13 +53,16 @@ export class Subscription {
   })
   #subscribing: Promise<void> | undefined
   #pushes: Pushes
-  /** Set from the stop of the last consumer until the next one joins. */
+  /** Requeues released messages in order. Set from the shutdown of the last consumer until another consumer joins. */
   #returns: Returns | undefined
   #terms: ReceiveTerms | undefined
   #fetcher: Promise<RabbitChannel> | 'refused' | undefined
   #fetching: Promise<string | undefined> | undefined
   #pinging: Promise<void> | undefined
-  /** A whole wait has shown an empty queue, and no message has come since. An idle worker sends no pings. */
+  /**
+   * True if a full wait has found the queue empty, and no message has arrived since. The worker sends no pings while it
+   * is idle.
+   */
   #isIdle = false
   #change: PromiseWithResolvers<void> | undefined
 
@@ -70,7 +81,10 @@ export class Subscription {
     this.#pushes = this.#newPushes()
   }
 
-  /** Subscribes, unless that is done. Fulfils when RabbitMQ has confirmed the subscription. */
+  /**
+   * Registers a consumer, and subscribes to the queue if necessary. Resolves when RabbitMQ has confirmed the
+   * subscription.
+   */
   join(consumer: AbortSignal): Promise<void> {
     if (consumer.aborted) return Promise.resolve()
     if (!this.#consumers.has(consumer)) consumer.addEventListener('abort', () => this.#leave(consumer))
@@ -89,14 +103,16 @@ export class Subscription {
     const [oldest] = this.#arrived
     if (oldest && this.demand.tryShrink(oldest.at)) this.#pushes.shrinkTo(this.demand.prefetch)
     const wasSubscribed = this.#pushes.isOpen
-    // The stop of an earlier consumer has cancelled the subscription, and its drain keeps the channel open.
+    // If `#subscribing` is unset, an earlier consumer's shutdown has cancelled the subscription while its drain keeps
+    // the channel open. Resubscribe with a timeout.
     if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
     else void this.join(signal)
     const mustPing = waitMs > 0 && wasSubscribed && !this.#isIdle && this.#mustWait(signal)
     const isSilent = mustPing && !(await this.#answersPing(terms))
     if (!isSilent) await this.#awaitMessage(terms)
     if (this.channel.closedBy) throw this.channel.closedBy
-    // Only a whole wait shows that the queue is empty.
+    // If this call has not waited on a confirmed, responsive subscription, an empty result does not mean that the queue
+    // is empty.
     if (!wasSubscribed || isSilent) terms.onWaiting?.()
     else if (mustPing) this.#isIdle = !signal.aborted && this.channel.unsettled === 0
     return this.#arrived.splice(0, max).filter(({ channel, message }) => channel.claim(message, leaseMs))
@@ -112,7 +128,7 @@ export class Subscription {
 
   async close(): Promise<void> {
     this.#pause.stop()
-    // A push or a fetch may bring one more message meanwhile.
+    // Loop, because a push or a fetch may bring another message while the previous ones are being requeued.
     for (this.#returnArrived(); this.#returns?.sending !== undefined; this.#returnArrived()) await this.#returns.sending
     const fetcher = this.#fetcher
     this.#fetcher = 'refused'
@@ -143,7 +159,10 @@ export class Subscription {
     this.#onChange()
   }
 
-  /** The adapter then opens another channel. A failure has closed this channel too. */
+  /**
+   * Closes the channel if RabbitMQ has not confirmed the subscription within one lease period, so that the adapter
+   * opens a new one. A failed subscription has already closed it.
+   */
   async #closeIfSilent(joining: Promise<void>, leaseMs: number): Promise<void> {
     await waitAtMost(clock, leaseMs, joining)
     if (!this.#pushes.isOpen && this.#subscribing === joining) void this.channel.close()
@@ -154,20 +173,29 @@ export class Subscription {
     return new Pushes(this.channel, this.queue, onPush, () => this.#onCancelled())
   }
 
-  /** RabbitMQ 4.3 cancels at a consumer timeout, and takes the messages back. Only a close ends their claims here too. */
+  /**
+   * Called when RabbitMQ cancels the subscription. Version 4.3 does that at a consumer timeout, and takes the messages
+   * back. The channel is closed, so that their local claims end too.
+   */
   #onCancelled(): void {
     const { channel } = this
     if (channel.unsettled > 0 && hasVersion(channel.amqp, 4, 3)) this.#terms?.onTimeout?.(CANCEL_REASON)
     void channel.close(new Error('RabbitMQ has cancelled the subscription'))
   }
 
-  /** Beside a claimed message, the others stay. Otherwise a standby could overtake that message. */
+  /**
+   * True if a paused pipeline should return its buffered messages. It must not while any message is claimed, because a
+   * standby consumer could then overtake that message.
+   */
   get #hasSurplus(): boolean {
     if (this.demand.fixedPrefetch || this.channel.hasClaims || this.#arrived.length <= 1) return false
     return this.#arrived.every(({ message }) => this.#terms?.canSpareDelivery?.(1 + countInHeader(message)))
   }
 
-  /** The new subscription must be full, or the length of the queue would not show the returned messages. */
+  /**
+   * Shrinks the prefetch to 1, and requeues the buffered messages. The new subscription must first be filled with one
+   * message. Otherwise it would take a requeued message, and `Returns` would not see the queue grow.
+   */
   async #giveBack(): Promise<void> {
     const pushes = this.#pushes
     await pushes.replaceAll(1)
@@ -191,7 +219,10 @@ export class Subscription {
     }
   }
 
-  /** Cancels at the start of a stop. Otherwise each ack of the drain would bring one more message, and cost that one a delivery. */
+  /**
+   * Cancels the subscription as soon as the last consumer begins to shut down. Otherwise each ack during the drain
+   * would make RabbitMQ push another message, and waste one of its deliveries.
+   */
   #cancelIfUnused(): void {
     const pushes = this.#pushes
     if (!pushes.isOpen || this.#consumers.size > 0) return
@@ -216,13 +247,16 @@ export class Subscription {
     }
   }
 
-  /** A silent server pushes as little as an empty queue. So a wait begins only when RabbitMQ has answered behind the earlier acks. */
+  /**
+   * Returns whether RabbitMQ has answered a ping. An unresponsive server looks just like an empty queue, so the wait
+   * for a message starts only after the ping, which also confirms that earlier acks have arrived.
+   */
   async #answersPing({ waitMs, signal }: ReceiveTerms): Promise<boolean> {
     const onAnswer = (): void => {
       this.#pinging = undefined
       this.#onChange()
     }
-    // A failure closes the channel.
+    // Treat a failed ping as answered. It closes the channel, which `take` reports.
     this.#pinging ??= this.#pushes.ping().then(onAnswer, onAnswer)
     const endsAt = clock.now() + waitMs
     while (this.#pinging !== undefined && this.#mustWait(signal) && clock.now() < endsAt)
@@ -230,7 +264,10 @@ export class Subscription {
     return this.#pinging === undefined
   }
 
-  /** A push or a stop ends the wait, and the fetch goes on. Otherwise a fetch without an answer would hold up the pushed messages. */
+  /**
+   * Starts a fetch if none is running, and waits for it. A push or a shutdown ends the wait while the fetch continues,
+   * so that an unanswered fetch cannot delay pushed messages.
+   */
   async #awaitFetch({ leaseMs, waitMs, signal, onBlocked }: ReceiveTerms): Promise<void> {
     this.#fetching ??= this.#fetch(leaseMs, waitMs > 0).finally(() => {
       this.#fetching = undefined
@@ -244,7 +281,10 @@ export class Subscription {
     if (obstacle !== undefined) onBlocked?.(obstacle)
   }
 
-  /** With `explains`, says why it cannot get the messages that the queue has. */
+  /**
+   * Tries to get another message, by growing the prefetch or else by fetching one. If neither is possible, `explains`
+   * is set and the queue is not empty, resolves to the reason, for a warning.
+   */
   async #fetch(leaseMs: number, explains: boolean): Promise<string | undefined> {
     const growing = this.#pushes.growTo(this.demand.prefetch)
     if (growing !== undefined) return void (await growing)
@@ -254,7 +294,10 @@ export class Subscription {
     return queue?.messageCount === 0 ? undefined : obstacle
   }
 
-  /** Says why, if the queue allows no fetch. A quorum queue with a single active consumer does not. */
+  /**
+   * Fetches one message on the second channel. Resolves to a warning text if the queue does not allow fetches, as a
+   * quorum queue with a single active consumer does not.
+   */
   async #tryFetch(leaseMs: number): Promise<string | undefined> {
     if (this.#fetcher === 'refused' || !this.channel.amqp.get)
       return `${this.#pushes.prefetch} unsettled messages fill the prefetch. Pass a larger prefetch to rabbitMq()`
@@ -291,7 +334,7 @@ export class Subscription {
     this.#change ??= Promise.withResolvers<void>()
     const change = this.#change
     await waitAtMost(clock, ms, change.promise)
-    // Otherwise the promise would gather a callback for each empty wait.
+    // After a timeout, resolve and discard the promise. Otherwise it would accumulate a callback for each empty wait.
     if (this.#change === change) this.#onChange()
   }
 

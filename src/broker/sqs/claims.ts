@@ -1,29 +1,35 @@
-/** Remembers when the claimed messages of a queue came, and when the last ones were acked. */
+/**
+ * Keeps statistics on the claimed messages of one SQS queue. `sqs.ts` uses each message's receive time to stay within
+ * SQS's twelve-hour visibility limit. `puller.ts` uses the recent ack rate to size its requests.
+ */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import { MAX_BATCH } from './client.ts'
 
-/** SQS hides a message for twelve hours from its receive at most. A minute is left for the calls to travel. */
+/**
+ * The longest total time for which a message may be hidden. SQS allows twelve hours from its receive, and a minute is
+ * subtracted for network delays.
+ */
 const MAX_HIDDEN_MS = 12 * 3_600_000 - 60_000
 const PACE_MS = 1_000
 
 export class Claims {
-  /** By receipt, the oldest first. */
+  /** When each claimed message was received, by receipt handle, oldest first. */
   readonly #receivedAt = new Map<string, number>()
   readonly #ackedAt: number[] = []
   #ends = 0
 
-  /** Rises whenever SQS has answered an ack or a release. */
+  /** A counter that increases whenever an ack or a release has finished. */
   get ends(): number {
     return this.#ends
   }
 
-  /** How many messages were acked in the last second, up to one batch. */
+  /** How many messages were acked in the last second, capped at `MAX_BATCH`. */
   get pace(): number {
     const since = clock.now() - PACE_MS
     return this.#ackedAt.filter((at) => at > since).length
   }
 
-  /** How much longer SQS can hide the message. */
+  /** Returns how much longer SQS can keep the message hidden, within its twelve-hour limit. */
   leftMs(receipt: string): number {
     const now = clock.now()
     return Math.max(0, (this.#receivedAt.get(receipt) ?? now) + MAX_HIDDEN_MS - now)
@@ -31,7 +37,8 @@ export class Claims {
 
   onReceived(receipt: string): void {
     this.#receivedAt.set(receipt, clock.now())
-    // A claim whose lease has ended is never settled.
+    // Evict the oldest entry if it is past the limit. A claim whose lease has expired is never settled, so its entry
+    // would otherwise leak.
     const [oldest = receipt] = this.#receivedAt.keys()
     if (this.leftMs(oldest) === 0) this.#receivedAt.delete(oldest)
   }

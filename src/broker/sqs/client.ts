@@ -1,11 +1,15 @@
-/** The client of the AWS SDK, as the adapter sees it: its calls, its errors, and its silence. */
+/**
+ * Declares the subset of the AWS SDK's SQS client that the adapter uses, so that Millrace need not depend on that
+ * package. Also provides the adapter's helpers for validating the client, classifying an error as permanent or
+ * transient, and timing out a call.
+ */
 
 import { InvalidOptionError } from '../../contract/errors/errors.ts'
 import { every, REAL_CLOCK, type Timer } from '../../contract/runtime/clock.ts'
 import { has } from '../../contract/validation/check-options.ts'
 import { refusal } from '../answers.ts'
 
-/** The fields of a response of the AWS SDK, which may all be missing. */
+/** Makes all fields optional, as they are in the AWS SDK's response types. */
 type Answer<Fields> = { readonly [K in keyof Fields]?: Fields[K] | undefined }
 
 export type SqsMessage = Answer<{
@@ -30,7 +34,10 @@ export type BatchCall = (
   options?: CallOptions,
 ) => Promise<Answer<{ Failed: Answer<{ Id: string; Code: string; Message: string; SenderFault: boolean }>[] }>>
 
-/** The part of the class `SQS` of `@aws-sdk/client-sqs` that the adapter uses. */
+/**
+ * The subset of the `SQS` class from `@aws-sdk/client-sqs` that `sqs` uses. Pass `new SQS({ region })`, not an
+ * `SQSClient`.
+ */
 export interface SqsClient {
   receiveMessage(
     input: {
@@ -52,19 +59,22 @@ export interface SqsClient {
   ): Promise<Answer<{ Attributes: Answer<{ RedrivePolicy: string }> }>>
 }
 
-/** The most messages in one call. */
+/** The maximum number of messages that SQS allows in one request. */
 export const MAX_BATCH = 10
-/** By default the SDK has no time limit, so a request on a dead connection would hang for good. */
+/** The adapter's request timeout. By default the SDK has none, so a request on a dead connection would hang forever. */
 export const SILENCE_MS = 4_000
 const TICK_MS = 500
-/** SQS blames the client for these errors, but a later call can succeed: with new credentials, say, or a corrected clock. */
+/**
+ * Matches the errors that SQS attributes to the client, but that are transient: a later call can succeed, for example
+ * with refreshed credentials or a corrected clock.
+ */
 const PASSING = /Throttl|OverLimit|Expired|RequestTime/
 const PASSING_SIGNATURE = /Signature (expired|not yet current)/
 
 export function checkClient(client: SqsClient): void {
   const calls = ['receiveMessage', 'deleteMessageBatch', 'changeMessageVisibilityBatch']
   has('an object of the class SQS, which extends SQSClient', ...calls)(client, 'sqs.client')
-  // Version 2 has the same methods, but they send nothing without a callback.
+  // Reject a client of AWS SDK version 2. It has the same method names, but they send nothing without a callback.
   if ('makeRequest' in client) {
     const expected = 'an object of the class SQS of @aws-sdk/client-sqs'
     const message = `sqs.client must be ${expected}, not a client of aws-sdk, which is version 2 of the AWS SDK`
@@ -74,7 +84,8 @@ export function checkClient(client: SqsClient): void {
 
 function isRefused(error: Error & { $fault?: string; $metadata?: { httpStatusCode?: number } }): boolean {
   if (error.message === 'Region is missing') return true
-  // The SDK blames the client for each error that it does not know, also for a 503.
+  // Also check the HTTP status, because the SDK sets `$fault` to `'client'` for any error that it does not know, even a
+  // 503.
   const isOurs = error.$fault === 'client' && (error.$metadata?.httpStatusCode ?? 400) <= 404
   return isOurs && !PASSING.test(error.name) && !PASSING_SIGNATURE.test(error.message)
 }
@@ -83,7 +94,10 @@ export function judged(error: Error): Error {
   return isRefused(error) ? refusal('SQS', error) : error
 }
 
-/** Calls `work` after `ms` in which an answer could have come. The time counts in ticks, so a blocked event loop costs only one. */
+/**
+ * Calls `work` with a timeout error after `ms`. The time is counted in timer ticks, so a blocked event loop, during
+ * which no response can be read, counts as only one tick.
+ */
 export function afterSilence(ms: number, work: (error: Error) => void): Timer {
   let leftMs = ms
   const timer = every(REAL_CLOCK, TICK_MS, () => {
@@ -95,7 +109,10 @@ export function afterSilence(ms: number, work: (error: Error) => void): Timer {
   return timer
 }
 
-/** Makes a call that claims no message, and that can be repeated. Rejects when SQS is silent. */
+/**
+ * Makes an SQS call with a timeout, and aborts it if SQS does not respond. Use it only for calls that claim no message
+ * and are safe to retry.
+ */
 export function callBounded<R>(call: (options: CallOptions) => Promise<R>): Promise<R> {
   return new Promise((resolve, reject) => {
     const controller = new AbortController()

@@ -1,7 +1,10 @@
 /**
- * The messages of one FIFO group that one answer has brought. Only the first, the head, runs. The followers wait here.
+ * Holds the messages of one SQS FIFO group that a single receive request has returned, when `fifoBatch` is above 1.
+ * `groups.ts` creates it. To keep the order, only the first message, the *head*, is given to the engine. The others,
+ * the *followers*, wait here.
  *
- * The followers share the lease of the head, and have no timer of their own. So when the engine loses the head, their leases end too.
+ * The followers' leases are extended together with the head's, and they have no timer of their own. So if the engine
+ * loses the head, their leases expire too.
  */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import { type Intake, type LeaseVerbs, MAX_AGE_MS, type Message } from '../pull/intake.ts'
@@ -12,7 +15,10 @@ export class Group {
   readonly verbs: LeaseVerbs
   readonly followers: Message[] = []
   #leaseEndsAt: number
-  /** False once a release has begun. Even a failed one may have reached SQS. */
+  /**
+   * Becomes false when the release of the followers begins. It stays false if the release fails, because the request
+   * may still have reached SQS.
+   */
   #isClaimed = true
   #lastCall: Promise<unknown> = Promise.resolve()
 
@@ -27,7 +33,7 @@ export class Group {
     return this.#leaseEndsAt <= clock.now()
   }
 
-  /** Extends all leases, and fulfils with the answer for the head. */
+  /** Extends the leases of the head and of all followers. Resolves to the result for the head. */
   extend(leaseMs: number): Promise<unknown> {
     return this.#inTurn(async () => {
       const ofHead = this.verbs.extend(this.head.receipt, leaseMs)
@@ -40,12 +46,16 @@ export class Group {
     return this.#inTurn(() => this.#releaseFollowers())
   }
 
-  /** Makes the first follower the head, calls `onHead`, and adds that message to the intake. Releases followers that must not run. */
+  /**
+   * Promotes the first follower to head, calls `onHead`, and puts that message into the intake. If the followers may no
+   * longer run, for example during a shutdown, releases them instead.
+   */
   advance(onHead: () => void): Promise<void> {
     const { intake } = this
     const leasedAt = (): number => Math.min(clock.now(), this.#leaseEndsAt - intake.leaseMs)
     return this.#inTurn(async () => {
-      // The intake would extend an old lease too, but would block the other groups meanwhile. It repeats a failed extension.
+      // Extend an old lease here. The intake would do it too, but would block the other groups meanwhile. A failure can
+      // be ignored, because the intake then retries the extension.
       if (leasedAt() + MAX_AGE_MS < clock.now()) await this.#extendFollowers(intake.leaseMs).catch(() => {})
       const next = this.#mayRun && this.followers.shift()
       if (!next) return this.#releaseFollowers()
@@ -59,14 +69,20 @@ export class Group {
     return this.#isClaimed && !this.isExpired && !this.intake.isStopped
   }
 
-  /** An extension that SQS gets after a release would hide the message again. */
+  /**
+   * Runs the group's calls to SQS one after the other. An extension that reached SQS after a release would hide the
+   * message again.
+   */
   #inTurn<R>(call: () => Promise<R>): Promise<R> {
     const result = this.#lastCall.then(call, call)
     this.#lastCall = result
     return result
   }
 
-  /** No message may overtake one whose claim has ended, so one such answer releases all followers. */
+  /**
+   * Extends the followers' leases. If any claim in the group turns out to be lost, releases all followers, because none
+   * may overtake that message.
+   */
   async #extendFollowers(leaseMs: number, ofHead?: unknown): Promise<void> {
     if (!this.#mayRun) return
     const endsAt = clock.now() + leaseMs
@@ -81,13 +97,16 @@ export class Group {
 
   async #releaseFollowers(): Promise<void> {
     this.#isClaimed = false
-    // Another worker may hold expired messages by now.
+    // Do not release messages whose leases have expired, because another worker may hold them by now.
     if (!this.isExpired) await allAnswered(this.followers.map(({ receipt }) => this.verbs.release(receipt, 0)))
     this.followers.length = 0
   }
 }
 
-/** As `Promise.all`, but rejects only when no call is in flight. The calls of one group may travel in two requests. */
+/**
+ * Like `Promise.all`, but waits for all calls to settle before it rejects. The calls for one group may be spread over
+ * two batch requests.
+ */
 async function allAnswered(calls: readonly unknown[]): Promise<unknown[]> {
   await Promise.allSettled(calls)
   return Promise.all(calls)

@@ -1,9 +1,11 @@
 /**
- * Keeps the order of each FIFO group under `fifoBatch`. Wraps the verbs of a single message, so that they cover its followers.
+ * Keeps the order within each SQS FIFO group when `fifoBatch` lets one request return several messages of a group. Only
+ * the first message of a group (its *head*) runs, and the others (its *followers*) wait in a `Group`. `sqs.ts` routes
+ * `ack`, `release` and `extend` through this class, which applies them to the followers too:
  *
- *     the head is deleted, or its last delivery ends   the first follower becomes the head
- *     the head is extended                             the followers are extended
- *     the head is released or lost, or a stop begins   the followers are released
+ *     the head is deleted, or its last delivery ends       the first follower becomes the head
+ *     the head is extended                                 the followers are extended
+ *     the head is released or lost, or a shutdown begins   the followers are released
  */
 import type { Broker } from '../broker.ts'
 import type { Intake, Message } from '../pull/intake.ts'
@@ -17,7 +19,10 @@ export class Groups implements Verbs {
   readonly verbs: Verbs
   readonly redrive: Redrive
   readonly setbacks = new Setbacks()
-  /** The groups that have followers, by the receipts of their heads. After an error a group stays, because the engine repeats the call. */
+  /**
+   * The groups that have followers, by their head's receipt handle. A group is kept after a failed call, because the
+   * engine retries that call.
+   */
   readonly #byHead = new Map<string, Group>()
   readonly #advancing = new Set<Group>()
 
@@ -26,9 +31,9 @@ export class Groups implements Verbs {
     this.redrive = redrive
   }
 
-  /** Keeps the followers in an answer, and returns the heads. */
+  /** Sorts the messages of one response into groups. Keeps the followers, and returns the head of each group. */
   admit(messages: readonly Message[], intake: Intake): Message[] {
-    // The engine never settles a head whose lease has ended.
+    // Forget expired groups, because the engine never settles a head whose lease has expired.
     for (const [receipt, group] of this.#byHead) if (group.isExpired) this.#byHead.delete(receipt)
     const groups = new Map<string | undefined, Group>()
     for (const message of messages) {
@@ -43,7 +48,7 @@ export class Groups implements Verbs {
     return [...groups.values()].map(({ head }) => head)
   }
 
-  /** How many followers are about to enter the intake. */
+  /** Returns how many followers are about to become heads, and enter this intake. */
   countComing(intake: Intake): number {
     return [...this.#advancing].filter((group) => group.intake === intake).length
   }
@@ -74,19 +79,24 @@ export class Groups implements Verbs {
 
   async #releaseHead(group: Group, delayMs: number): Promise<unknown> {
     const { receipt, deliveryCount = 1 } = group.head
-    // SQS will move this head to the dead letter queue. It would move released followers too, although they have never run.
+    // After its last delivery, SQS moves the head to its dead-letter queue. Run the followers instead of releasing
+    // them, because SQS would move them there too, although they have never run.
     if (!group.intake.isStopped && (await this.redrive.isLastDelivery(deliveryCount))) {
       const answer = this.verbs.release(receipt, delayMs)
       void this.#advanceAfter(answer, group)
       return answer
     }
-    // The hidden head locks the group. If it became visible first, SQS could deliver the group with a gap.
+    // Release the followers first, while the hidden head still locks the group. If the head became visible first, SQS
+    // could deliver the group with a gap.
     await group.releaseFollowers()
     this.#byHead.delete(receipt)
     return this.verbs.release(receipt, delayMs)
   }
 
-  /** Counts as a request of the intake, so that a receive and a stop both wait for the follower. */
+  /**
+   * Promotes the next follower once SQS has answered the head's ack or release. It registers as a pending request in
+   * the intake, so that `receive()` and a shutdown both wait for that follower.
+   */
   async #advanceAfter(answer: unknown, group: Group): Promise<void> {
     const { receipt } = group.head
     const request = group.intake.open(0)
@@ -95,7 +105,8 @@ export class Groups implements Verbs {
       await ((await answer) === false ? group.releaseFollowers() : group.advance(() => this.#track(group)))
       this.#byHead.delete(receipt)
     } catch {
-      // The caller gets the error of the head. Followers whose release has failed come back when their lease ends.
+      // Ignore the error. The caller already gets the head's error, and followers whose release has failed return when
+      // their leases expire.
     }
     this.#advancing.delete(group)
     request.end()

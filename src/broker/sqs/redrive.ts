@@ -1,4 +1,8 @@
-/** Reads the redrive policy of a queue. A source works without that knowledge, so no failure of the read reaches the source. */
+/**
+ * Reads an SQS queue's redrive policy, to learn after how many deliveries SQS moves a message to its dead-letter queue.
+ * `sqs.ts` reports that as the adapter's `deliveryLimit`. A source also works without it, so a failed read never fails
+ * the source.
+ */
 
 import { BackendError } from '../../contract/errors/errors.ts'
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
@@ -23,19 +27,25 @@ export class Redrive {
     return this.#limit
   }
 
-  /** A read has succeeded, so a queue without a `limit` has no policy. */
+  /** True once a read has succeeded. Only then does a missing `limit` mean that the queue has no redrive policy. */
   get isKnown(): boolean {
     return this.#isKnown
   }
 
-  /** Reads the policy again before it answers `true`, because the user may have raised the limit since the start. */
+  /**
+   * Returns whether this is the message's last delivery. It re-reads the policy before returning true, because the user
+   * may have raised the limit since the start.
+   */
   async isLastDelivery(deliveryCount: number): Promise<boolean> {
     const isLast = (): boolean => deliveryCount >= (this.#limit?.deliveries ?? Number.POSITIVE_INFINITY)
     if (isLast()) await this.#read()
     return isLast()
   }
 
-  /** Reads once, and again only after an outage. A role without the permission would be refused each time. */
+  /**
+   * Reads the policy on the first call, and later only if that read failed with an outage. A refusal, such as a missing
+   * IAM permission, is not retried.
+   */
   readIfDue(): Promise<void> {
     return clock.now() < this.#readsAt ? Promise.resolve() : this.#read()
   }

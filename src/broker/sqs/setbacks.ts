@@ -1,19 +1,24 @@
 /**
- * Says when a request must take one message despite `fifoBatch`. SQS counts a receive for each follower of a message that fails, so
- * the followers would use up their deliveries without running.
+ * Predicts whether the next message from an SQS FIFO queue is likely to fail. `puller.ts` then requests a single
+ * message despite `fifoBatch`. When a message fails, the later messages of its group that came with it are released
+ * too. SQS counts a receive for each, so they would use up their deliveries without ever running.
  *
- * A request cannot name a group, and single messages cost ten times the requests. So one failure among successes ends no batches.
+ * A request cannot exclude a group, and single messages need ten times as many requests. So one failure among successes
+ * does not turn batching off.
  */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import type { Message } from '../pull/intake.ts'
 
-/** If a message has not come back so long after its delay, another worker probably has it. */
+/** If a failed message has not returned this long after its delay, another worker has probably received it. */
 const OVERDUE_MS = 2_000
 
 export class Setbacks {
-  /** A message has been released, and none has succeeded since. */
+  /** True if a message has been released, and none has been acked since. */
   #isFailing = false
-  /** The heads that have been delivered before, by receipt, and when each will be visible again. */
+  /**
+   * The redelivered messages that were first in their group, by receipt handle, with the time at which each becomes
+   * visible again.
+   */
   readonly #repeated = new Map<string, { readonly id: string; visibleAt: number }>()
 
   /** Whether a request that stays open for `waitMs` may bring a message that is likely to fail. */
@@ -30,7 +35,10 @@ export class Setbacks {
     this.#repeated.set(receipt, { id, visibleAt: clock.now() + leaseMs })
   }
 
-  /** The message has been released, or its lease extended. */
+  /**
+   * Records that a message is hidden for `forMs` from now, because it was released with a delay or its lease was
+   * extended.
+   */
   onHidden(receipt: string, forMs: number): void {
     const head = this.#repeated.get(receipt)
     if (head) head.visibleAt = clock.now() + forMs

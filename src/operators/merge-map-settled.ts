@@ -61,7 +61,10 @@ export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => HandlerResult<R>,
   options: MergeMapOptions & Pick<StepOptions, 'concurrency'>,
 ): (source: Observable<Delivery<T>>) => Flow<Settled<T, R>>
-/** Short for `mergeMapSettled(handler, { concurrency: n, resumable: true })`. */
+/**
+ * Runs a resumable generator as the handler, and emits how each message was settled. This form is short for
+ * `mergeMapSettled(handler, { concurrency: n, resumable: true })`.
+ */
 export function mergeMapSettled<T, R>(
   handler: (delivery: Delivery<T>, index: number) => AsyncGenerator<unknown, R> | Generator<unknown, R>,
   n: Concurrency,

@@ -65,8 +65,12 @@ const attempts = new WeakMap<HeldClaim, Attempt>()
  * @example
  * ```ts
  * for await (const delivery of orders.source()) {
- *   await context.with(contextOf(delivery), () => ship(delivery.payload))
- *   await delivery.ack()
+ *   try {
+ *     await context.with(contextOf(delivery), () => ship(delivery.payload))
+ *     await delivery.ack()
+ *   } catch (error) {
+ *     await delivery.fail(error)
+ *   }
  * }
  * ```
  */

@@ -14,7 +14,7 @@ import { comparable } from '../keys/key.ts'
 
 export interface Measures<T> {
   readonly by: ((delivery: Delivery<T>) => unknown) | undefined
-  /** `undefined` if the batch has no limit on bytes. */
+  /** Measures a delivery. `undefined` if the batch has no `bytes` limit. */
   readonly bytesOf: ((delivery: DeliveryHandle<T>) => number) | undefined
 }
 

@@ -25,7 +25,7 @@ export class SharedQuota implements Quota {
   readonly #booker: Booker
   /** The last granted turn: the cost that it still covers (`left`), and the time from which it may be used (`from`). */
   #turn = { left: 0, from: 0, epoch: 0, hasWaited: false }
-  /** When the next turn would be due if this process were alone. */
+  /** When the even pacing would allow the next value, if no other process shared the limit. */
   #dueAt = Number.NEGATIVE_INFINITY
   #pacesAloneUntil = Number.NEGATIVE_INFINITY
 

@@ -49,6 +49,12 @@ function countsIn(output: string): readonly number[] {
   return (/^(\d+) done, (\d+) dead, (\d+) left\.$/m.exec(output) ?? []).slice(1).map(Number)
 }
 
+/** The numbers of ready and claimed files in the first picture after `text`. */
+function drawnAfter(text: string, output: string) {
+  const [, ready, claimed] = new RegExp(`${text}:\\n\\nready .* (\\d+)\\nclaimed .* (\\d+)$`, 'm').exec(output) ?? []
+  return { ready: Number(ready), claimed: Number(claimed) }
+}
+
 describe.skipIf(process.platform === 'win32')('the demo', () => {
   it('handles every file, shows its steps and the poison message, and starts anew after that', async () => {
     const folder = folderOf(20)
@@ -58,11 +64,11 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
       expect(countsIn(output)).toEqual([20, 1, 0])
       expect(output).toMatch(/^read .* %.*\ncompress .* %.*\nadd up .* %/m)
       expect(output).toContain('Dead letter a-poison-message.js: in "read": Error: ENOENT')
-      expect(output).not.toMatch(/Going on|\(node:\d+\)/)
+      expect(output).not.toMatch(/Continuing|was killed|\(node:\d+\)/)
     }
   })
 
-  it('goes on after Ctrl-C and after a kill, and counts each file once', async () => {
+  it('draws how the claims return after Ctrl-C and after a kill, continues, and counts each file once', async () => {
     const folder = folderOf(500)
 
     const stopped = await startAndSignal(folder, 'SIGINT')
@@ -71,14 +77,17 @@ describe.skipIf(process.platform === 'win32')('the demo', () => {
     expect(dead).toBe(1)
     expect(left).toBeGreaterThan(0)
     expect(done + left).toBe(500)
-    expect(stopped.output).toMatch(/^Stopped\. [1-9]\d* claimed files went back to the queue, and 0 stay claimed\.$/m)
+    expect(stopped.output).toMatch(/^Stopped\. [1-9]\d* claimed files went back to the queue:$/m)
+    expect(drawnAfter('went back to the queue', stopped.output)).toEqual({ ready: left, claimed: 0 })
 
     const killed = await startAndSignal(folder, 'SIGKILL')
-    expect(killed.output).toContain(`Going on: ${done} were done before.`)
+    expect(killed.output).toContain(`Continuing: ${done} files were done in earlier runs.`)
 
     const { code, output } = await startDemo(folder).ended
     expect(code).toBe(0)
-    expect(output).toMatch(/^\d+ files came back from a run that was killed\.$/m)
+    const { ready, claimed } = drawnAfter('files claimed', output)
+    expect(claimed).toBeGreaterThan(0)
+    expect(drawnAfter('went back to the queue', output)).toEqual({ ready: ready + claimed, claimed: 0 })
     expect(countsIn(output)).toEqual([500, 1, 0])
   })
 })

@@ -1,4 +1,4 @@
-/** A loop instead of a handler. It claims one message at a time, and none after you leave it. */
+/** A loop instead of a handler. It claims the next message when it asks for one, and none after you leave it. */
 import { Queue } from 'millrace'
 import { memoryBackend } from 'millrace/memory'
 
@@ -7,7 +7,7 @@ await greetings.enqueueAll([{ payload: 'hello' }, { payload: 'stop' }, { payload
 
 for await (const delivery of greetings.source()) {
   console.log(delivery.payload)
-  // Settle each delivery. One that you leave unsettled has failed, and is tried again later.
+  // Ack, fail or release each delivery. If you `continue` without doing so, its message stays claimed.
   await delivery.ack()
   if (delivery.payload === 'stop') break
 }

@@ -10,7 +10,16 @@ const sweep = (program, options = {}) =>
   cancelSweep({ arrivals: 'ab-c', frames: 8, scenario: (_, helpers) => program(helpers.queue, helpers), ...options })
 
 const ship = (order) => abortable(order.signal, wait(2))
-const settle = (order) => ship(order).then(() => (order.signal.aborted ? order.release() : order.ack()), order.fail)
+
+async function settle(order) {
+  try {
+    await ship(order)
+    order.signal.throwIfAborted()
+    return await order.ack()
+  } catch (error) {
+    return await order.fail(error)
+  }
+}
 
 async function shipEach(orders, signal?: AbortSignal): Promise<void> {
   for await (const order of orders.source({ signal })) await settle(order)

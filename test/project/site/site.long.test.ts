@@ -225,10 +225,10 @@ it.each([
   expect(await page.locator('main pre').textContent()).toBe(readFileSync(join(ROOT, file), 'utf8').trimEnd())
 })
 
-// Only the reference has the second diagram of `mapPayload`.
+// Only the reference has the second diagram of `mapPayload`, and only the manual has the two diagrams of ageing.
 it.each([
   ['docs/manual/operators', 0],
-  ['reference/api/pipelines', 1],
+  ['reference/api/pipelines', 1 - 2],
 ])('draws each marble diagram of %s', async (path, more) => {
   const page = await open(`${path}.html`)
   const picture = page.getByRole('img', { name: 'claim d: d from frame 6 to 10 released' })

@@ -35,6 +35,20 @@ it("the README's stop runs as its diagram shows", async () => {
   expect(drawn.trimEnd()).toBe(diagram)
 })
 
+it.each([
+  ['without', 0, {}],
+  ['with', 1, { ageing: { stepMs: 1 } }],
+])('priorities %s ageing run as the introduction of the index shows', async (_, block, options) => {
+  const diagram = blocksOf(readFileSync(INDEX, 'utf8'), 'text')[block].trimEnd()
+  const messages = { x: { payload: 'x', priority: 3 } }
+  const drawn = await play(parseDiagram(diagram), {
+    messages,
+    options,
+    names: (run) => ({ send: run.work('send', 3) }),
+  })
+  expect(drawn).toBe(diagram)
+})
+
 it('lists each operator in the index as its doc comment describes it (--update writes the index)', async () => {
   await expect(updateIndex(readFileSync(INDEX, 'utf8'))).toMatchFileSnapshot(INDEX)
 })

@@ -13,6 +13,8 @@ const LAST_FRAME = 40
 export interface Scene {
   /** The messages that need more than their letter as the payload. */
   readonly messages?: Readonly<Record<string, Arrival<string>>>
+  /** The options of each queue. */
+  readonly options?: Parameters<MarbleHelpers['testQueue']>[2]
   /** Returns the values of the names in the pipeline, besides the exports of Millrace and `rx`. */
   readonly names: (recorder: Recorder) => Record<string, unknown>
 }
@@ -58,7 +60,7 @@ class Recorder {
 
   /** Returns the source of a queue whose arrivals are the row with this label. */
   source(label: string): millrace.QueueSource<string> {
-    const queue = this.helpers.testQueue(this.#marksOf(label), this.scene.messages)
+    const queue = this.helpers.testQueue(this.#marksOf(label), this.scene.messages, this.scene.options)
     this.#queues.set(label, queue)
     const outcomes = { acked: queue.acks, released: queue.released, requeued: queue.requeues, dead: queue.dead }
     for (const [outcome, ids] of Object.entries(outcomes))

@@ -9,7 +9,7 @@
  *
  * `Seen` in `play.ts` and in `play-chains.ts` describes the fields, and `bounds.ts` adds five for programs.
  */
-import type { Plan } from '../../chains/plan.ts'
+import type { Drawn, Plan } from '../../chains/plan.ts'
 import type { Bound } from './bounds.ts'
 import type { Kind } from './differences.ts'
 import type { Seen } from './play.ts'
@@ -19,6 +19,16 @@ import type { Program } from './program.ts'
 /** For pipelines under `run`, and for services under `runWorker`. */
 const programs: readonly Kind<Program, Seen, Bound>[] = []
 
-const chains: readonly Kind<Plan, SeenOfChain>[] = []
+const buffers = (operators: readonly Drawn[]): boolean => operators.some(([name]) => /concatMap|mergeMap/.test(name))
+
+const chains: readonly Kind<Plan, SeenOfChain>[] = [
+  {
+    changelog: "A handler now pauses while its results wait in RxJS's `concatMap` or bounded `mergeMap`",
+    fields: ['handled', 'order', 'acked', 'left', 'results', 'calledAt', 'endedAt'],
+    // `handle` runs inside RxJS's `mergeMap`, in whose buffer the messages of `autoAck` wait.
+    when: ({ ack, upstream, handler, downstream }) =>
+      buffers(downstream) || (ack === 'auto' && (buffers(upstream) || handler.startsWith('handle'))),
+  },
+]
 
 export const ACCEPTED = { programs, chains }

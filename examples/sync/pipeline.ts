@@ -1,6 +1,7 @@
 /** Syncs the mail of many accounts: lists the new mails of each account, fetches them in batches under a rate limit, and saves them. */
 import {
   type Backend,
+  BatchError,
   batch,
   batchSignal,
   checkpoint,
@@ -84,7 +85,10 @@ export function openSync(backend: Backend, api: Api, mailboxes: Mailboxes) {
   async function fetchMails(refs: MailRef[], deliveries: Delivery<MailRef>[]) {
     const { account } = refs[0] as MailRef
     const query = new URLSearchParams(refs.map(({ id }) => ['id', id]))
-    const texts = await get<string[]>(account, `/mails?${query}`, batchSignal(deliveries))
+    const texts = await get<string[]>(account, `/mails?${query}`, batchSignal(deliveries)).catch((error) => {
+      // No single mail is at fault, so the `BatchError` saves the calls that would search for one.
+      throw error instanceof TokenRevoked ? new BatchError(error) : error
+    })
     return refs.map((ref, index) => ({ ...ref, text: texts[index] ?? '' }))
   }
 
@@ -108,7 +112,8 @@ export function openSync(backend: Backend, api: Api, mailboxes: Mailboxes) {
         resumable: true,
         timeoutMs: 30_000,
         // Any other error, such as a revoked token, fails the whole sync, so the saved cursor never moves past a good mail.
-        setAside: { to: badMails, when: (error) => error instanceof BadMail },
+        // Without `max`, a sync whose only new mail is bad would fail too.
+        setAside: { to: badMails, when: (error) => error instanceof BadMail, max: Number.POSITIVE_INFINITY },
       }),
       // This step runs when every mail of the account is saved or set aside.
       mergeMap(({ payload }) => mailboxes.saveCursor(payload.whole, payload.cursor as string), 4),

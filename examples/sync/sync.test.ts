@@ -77,12 +77,28 @@ test(
     expect(await accounts.outcome('ada')).toMatchObject({ state: 'dead', reason: expect.stringContaining('revoked') })
     expect(await badMails.size()).toBe(0)
     expect([...cursors]).toEqual([['bob', '300']])
+    const callsBefore = provider.usage.calls
 
     provider.revoked.delete('ada')
     await accounts.retry('ada')
     await finish()
     expect(saved).toHaveLength(600)
     expect(new Set(saved).size).toBe(600)
+    // The sync lists its one page again, and fetches the remaining mails in full batches.
+    expect(provider.usage.calls - callsBefore).toBeLessThanOrEqual(1 + 300 / MAILS_PER_CALL)
+  }),
+)
+
+test(
+  'a sync whose only new mail is bad still advances the cursor',
+  inVirtualTime(async () => {
+    const { provider, accounts, badMails, cursors, request, finish } = setUp()
+    provider.deliver('ada', 1, 'no headers')
+    await request('ada')
+    await finish()
+    expect((await accounts.outcome('ada')).state).toBe('done')
+    expect(await badMails.size()).toBe(1)
+    expect(cursors.get('ada')).toBe('1')
   }),
 )
 

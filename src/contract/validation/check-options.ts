@@ -99,6 +99,12 @@ export function integer(minimum: number, maximum = Number.MAX_SAFE_INTEGER): Rul
   }
 }
 
+/** Like `integer`, but also accepts `Infinity`, which means no limit. */
+export function integerOrInfinity(minimum: number): Rule {
+  const finite = integer(minimum)
+  return (value, field) => (value === Number.POSITIVE_INFINITY ? undefined : finite(value, field))
+}
+
 /** Requires a duration of at least `minimumMs` milliseconds. Fractions are allowed. */
 export function duration(minimumMs: number): Rule {
   return (value, field) => {

@@ -107,7 +107,10 @@ describe('in nested splits', () => {
 it.each([1, 150])('with max: Infinity, a message is done although all its %i rows are bad', (count) =>
   marbles(async (helpers) => {
     const { badRows, work, state } = await fileOf(helpers, count)
-    const split = flatMapPayload(upTo, { resumable: true, setAside: { to: badRows, when, max: Number.POSITIVE_INFINITY } })
+    const split = flatMapPayload(upTo, {
+      resumable: true,
+      setAside: { to: badRows, when, max: Number.POSITIVE_INFINITY },
+    })
     await work([split, failing(upTo(count), new BadRow('bad'))], 5_000)
     expect([await state(), await badRows.size()]).toEqual(['done', count])
   }),

@@ -29,6 +29,11 @@ const chains: readonly Kind<Plan, SeenOfChain>[] = [
     when: ({ ack, upstream, handler, downstream }) =>
       buffers(downstream) || (ack === 'auto' && (buffers(upstream) || handler.startsWith('handle'))),
   },
+  {
+    changelog: 'Many errors, warnings and findings are reworded',
+    fields: ['error'],
+    when: (_, before, after) => before.error?.split(':')[0] === after.error?.split(':')[0],
+  },
 ]
 
 export const ACCEPTED = { programs, chains }

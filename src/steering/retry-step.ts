@@ -14,7 +14,7 @@ import { count } from '../diagnosis/words.ts'
 import type { Queue } from '../queue.ts'
 import { readRecord } from '../workflow/reading/read-record.ts'
 import { BATCH_SIZE } from '../workflow/records.ts'
-import { unreported } from '../workflow/steps/checks.ts'
+import { unreported, withoutParked } from '../workflow/steps/checks.ts'
 import { Ids, type RunReader, type RunRecord, replayMessage } from '../workflow/stored/record.ts'
 import { hasMessages, isOver, type Step } from '../workflow/stored/step.ts'
 import { wakeMessages } from '../workflow/stored/wake.ts'
@@ -195,7 +195,8 @@ function findWork(
 async function findOpen(backend: Backend, work: Work, reader: RunReader, step: Step) {
   const findAll = step.kind === 'queue' ? findMessages : findChildren
   for (let from = step.checked ?? 0; from < step.sent && work.read < MAX_RETRIED; from += BATCH_SIZE) {
-    const open = await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE))
+    // A parked input must wait for a free slot, or the map would exceed its `concurrency`.
+    const open = withoutParked(step, await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE)))
     const ids = open.slice(0, MAX_RETRIED - work.read).map(({ id }) => id)
     if (ids.length > 0) await findAll(backend, work, step.queue, ids)
   }

@@ -3,6 +3,7 @@ import type { Delivery, QueueOptions } from 'millrace'
 import type { MapOptions } from 'millrace/workflow'
 import { asyncScheduler } from 'rxjs'
 import { describe, expect, it } from 'vitest'
+import { retryStep } from '../../../src/steering/retry-step.ts'
 import { aborted, all, DAY, inVirtualTime, range, until, viewOf, World, wait } from '../../support/workflow/world.ts'
 import { statesOf } from './desk.ts'
 
@@ -122,6 +123,15 @@ describe('while inputs are parked', () => {
       const { flow } = await crawl(world, { pages: 100, fetch: downFor(HOUR) })
       await wait(5.9 * MINUTE)
       expect(await all(flow.list({ outage: true }))).toMatchObject([{ id: 'r' }])
+    }))
+
+  it("an operator's retry of the step leaves them parked", () =>
+    inVirtualTime(async (world) => {
+      const { flow, seen, end } = await crawl(world, { fetch: downFor(2.5 * MINUTE) })
+      await wait(2.5 * MINUTE)
+      await retryStep(world.backend, flow.name, 'r', { step: 'pages' })
+      await end()
+      expect(seen.mostAtOnce).toBe(4)
     }))
 
   it('a cancel of the run removes them from their queue', () =>

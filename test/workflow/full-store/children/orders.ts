@@ -30,7 +30,14 @@ const backlog = new Queue<string>('backlog', quiet)
 
 const calls: string[] = []
 let refunds = 0
+const filled = Promise.withResolvers<() => Promise<unknown>>()
+let isFilling = false
 function call({ id }: { readonly id: string }): string {
+  // The store fills up during a quick callback, whose result needs a checkpoint, while slow callbacks are running too.
+  if (!isFilling && id.includes('/book/') && calls.some((each) => each.includes('/print/'))) {
+    isFilling = true
+    filled.resolve(fill())
+  }
   calls.push(id)
   return RECEIPT
 }
@@ -85,11 +92,9 @@ const workers = [orders.runWorker(order, { ...ofWorker, concurrency: 4 }), ship.
 await orders.start(-1, { id: 'cancelled' })
 while ((await manual.size()) === 0) await sleep(10)
 const ids = Array.from({ length: ORDERS }, (_, number) => `order ${number}`)
-for (const [number, id] of ids.entries()) await orders.start(number, { id })
-// Fills the store while slow closures are running.
-while (!calls.some((id) => id.includes('/print/'))) await sleep(10)
+await Promise.all(ids.map((id, number) => orders.start(number, { id })))
 
-const makeRoom = await fill()
+const makeRoom = await filled.promise
 const [callsBefore, untilRoom] = [calls.length, sleep(FULL_MS)]
 const answerOf = (asking: Promise<unknown>) => asking.catch(({ code }) => code)
 const large = 'x'.repeat(200_000)

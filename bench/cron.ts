@@ -14,10 +14,11 @@ import { scaled } from './support/trial.ts'
 
 const COUNT = scaled(10_000)
 /** The schedules are due this long after the start, so that the slowest contender has set them all. */
-const DUE_IN_MS = 10_000 + 4 * COUNT
+const DUE_IN_MS = 10_000 + 8 * COUNT
 
 /** `root` is the folder of a build of Millrace. Without it, measures BullMQ. Returns the µs for one schedule. */
-async function measure(root: string | undefined, cron: string): Promise<{ setUs: number; sendUs?: number }> {
+async function measure(root: string | undefined, dueAt: Date): Promise<{ setUs: number; sendUs?: number }> {
+  const cron = `${dueAt.getUTCSeconds()} ${dueAt.getUTCMinutes()} * * * *`
   const store = await STORES.redis()
   const { target } = await store.newPlace('bench')
   const remote = new Remote<Verbs>(new URL('support/cron/process.ts', import.meta.url), root ?? 'BullMQ')
@@ -30,6 +31,8 @@ async function measure(root: string | undefined, cron: string): Promise<{ setUs:
 
   if (!root) return { setUs: await withServer(() => remote.ask('setWithBullmq', target, cron, COUNT)) }
   const setUs = await withServer(() => remote.ask('set', { root, store: 'redis', backendArgs: [target] }, cron, COUNT))
+  if (Date.now() >= dueAt.getTime())
+    throw new Error('the machine is too busy: the schedules were due before all were set')
   return { setUs, sendUs: await withServer(() => remote.ask('send', COUNT)) }
 }
 
@@ -49,10 +52,9 @@ console.log(
   }),
 )
 const dueAt = new Date(Date.now() + DUE_IN_MS)
-const cron = `${dueAt.getUTCSeconds()} ${dueAt.getUTCMinutes()} * * * *`
 const rows = await Promise.all(
   Object.entries(contenders).map(async ([name, root]) => {
-    const { setUs, sendUs } = await measure(root, cron)
+    const { setUs, sendUs } = await measure(root, dueAt)
     return [name, formatNumber(setUs), sendUs === undefined ? '-' : formatNumber(sendUs)]
   }),
 )

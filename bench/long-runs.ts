@@ -45,6 +45,8 @@ const SAMPLE_MS = 50
 interface Figures {
   readonly stepMs: number
   readonly replayShare: number
+  /** The share of steps that run in another worker than the step before. */
+  readonly moveShare: number
   readonly mostHeapBytes: number
 }
 
@@ -64,7 +66,13 @@ async function measure(root: string, name: (typeof STORE_NAMES)[number], scenari
       const done = total('slowSteps')
       if (done >= count) {
         const cpuUs = total('cpuUs') + ((await store.serverCpuUs?.()) ?? 0)
-        return { done, cpuUs, calls: total('calls'), mostHeapBytes: total('mostHeapBytes') / workers.length }
+        return {
+          done,
+          cpuUs,
+          calls: total('calls'),
+          moves: total('moves'),
+          mostHeapBytes: total('mostHeapBytes') / workers.length,
+        }
       }
       await sleep(SAMPLE_MS)
     }
@@ -80,6 +88,7 @@ async function measure(root: string, name: (typeof STORE_NAMES)[number], scenari
   return {
     stepMs: (last.cpuUs - first.cpuUs) / measured / 1_000,
     replayShare: (last.calls - first.calls) / measured,
+    moveShare: (last.moves - first.moves) / measured,
     mostHeapBytes: last.mostHeapBytes,
   }
 }
@@ -100,11 +109,19 @@ console.log(
 for (const store of chosenOf(words, STORE_NAMES, ['redis'])) {
   for (const name of chosenOf(words, SCENARIO_NAMES, ['one-worker', 'three-workers'])) {
     const scenario = SCENARIOS[name]
-    const rows = [['build', 'CPU ms for a step', 'steps that replay', 'most heap of a worker, in MB']]
+    const rows = [
+      [
+        'build',
+        'CPU ms for a step',
+        'steps that replay',
+        'steps that change the worker',
+        'most heap of a worker, in MB',
+      ],
+    ]
     for (const build of name === 'small-heap' ? ['today'] : ['today', LAST_RELEASE]) {
       const figures = await measure(build === 'today' ? ROOT : buildInTemp(build), store, scenario)
-      const replays = `${Math.round(100 * figures.replayShare)} %`
-      rows.push([build, formatNumber(figures.stepMs), replays, formatNumber(figures.mostHeapBytes / 2 ** 20)])
+      const shares = [figures.replayShare, figures.moveShare].map((share) => `${Math.round(100 * share)} %`)
+      rows.push([build, formatNumber(figures.stepMs), ...shares, formatNumber(figures.mostHeapBytes / 2 ** 20)])
     }
     console.log(`\n## ${store}, ${name}: ${scenario.runs} runs of ${scenario.steps} steps\n\n${formatTable(rows)}`)
   }

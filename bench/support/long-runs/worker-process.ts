@@ -18,7 +18,9 @@ const SLOW_STEP_MS = 600
 const RESULT_BYTES = 20_000
 
 const stop = new AbortController()
-const counts = { slowSteps: 0, calls: 0, mostHeapBytes: 0 }
+const counts = { slowSteps: 0, moves: 0, calls: 0, mostHeapBytes: 0 }
+/** The number of the latest step that this worker has run, for each run. */
+const latestSteps = new Map<string, number>()
 let workflow: Workflow<RunShape, number>
 
 async function agent(run: Run, { steps, slowSteps }: RunShape): Promise<number> {
@@ -29,7 +31,9 @@ async function agent(run: Run, { steps, slowSteps }: RunShape): Promise<number> 
       if (number >= steps - slowSteps) {
         await sleep(SLOW_STEP_MS * (0.5 + Math.random()))
         counts.slowSteps += 1
+        if (latestSteps.get(run.id) !== number - 1) counts.moves += 1
       }
+      latestSteps.set(run.id, number)
       return randomBytes(RESULT_BYTES / 2).toString('hex')
     })
     answers.push(answer)

@@ -16,7 +16,7 @@ import {
 export const SCHEMA_PARAMETER = 'millraceSchema'
 
 const OTHER_FORMS: readonly (readonly [pattern: RegExp, form: string])[] = [
-  [/^jdbc:/i, 'a URL of JDBC. Remove jdbc: from its start'],
+  [/^jdbc:/i, 'a JDBC URL. Remove the prefix jdbc:'],
   [/^prisma/i, 'a Prisma proxy URL. Use the direct URL of the database'],
   [/^postgres\w*\+/i, 'a URL that names a driver. Remove the + and the driver'],
   [/[\s=]['"]?postgres(?:ql)?:\/\//i, 'a line with text before the URL'],

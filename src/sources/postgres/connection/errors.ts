@@ -59,7 +59,8 @@ export function asConnectError(error: unknown, { name, hasWorked, tlsFlaw }: Con
   const isWrong = isOf(BAD_LOGIN, cause) || WRONG_TARGET.some((text) => text.test(message))
   if (hasWorked || !isWrong) return unavailable(cause, name)
   const sentences = [`${name} cannot be used: ${message}`]
-  if (UNKNOWN_AUTHORITY.test(message)) sentences.push('Name its CA certificate file with sslrootcert in the URL')
+  if (UNKNOWN_AUTHORITY.test(message))
+    sentences.push('Set sslrootcert in the URL to the file with the CA certificate of the server')
   if (tlsFlaw && message.includes('certificate')) sentences.push(`The URL ${tlsFlaw}`)
   return new BackendError(sentences.join('. '), { cause })
 }

@@ -13,6 +13,7 @@ export async function spaceOf(database: Database): Promise<StoreSpace | undefine
   const [sizes] = await database.queryServer(SIZES)
   if (!sizes) return undefined
   const [maxBytes, usedBytes]: [number, number] = JSON.parse(sizes)
-  const remedy = 'enlarge the disk and millrace.max_size. The files of the database shrink only by VACUUM FULL'
+  const remedy =
+    'enlarge the disk and raise millrace.max_size. After a delete, only VACUUM FULL shrinks the database files'
   return { limit: 'millrace.max_size', remedy, maxBytes, usedBytes, freeBytes: maxBytes - usedBytes }
 }

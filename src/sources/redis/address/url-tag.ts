@@ -12,9 +12,11 @@ import type { Target } from '../connection/target.ts'
 import { OLD_SUFFIX, prefixOf, SUFFIXES } from '../keys.ts'
 
 const EXISTS = new Script("return redis.call('EXISTS', unpack(KEYS))")
-const PROBLEM = 'is stored without the hashTag of the URL, which older releases have ignored'
+const PROBLEM =
+  'is stored under Redis keys without a hash tag, because older releases ignored the hashTag parameter of the URL'
 const REMEDY =
-  'To go on with those messages, take hashTag out of the URL. To leave them, pass it as an option: redisBackend(url, { hashTag })'
+  'To keep processing the messages under those keys, take hashTag out of the URL. ' +
+  'To leave them behind and use the tagged keys, pass the tag as an option: redisBackend(url, { hashTag })'
 
 /** A backend whose `hashTag` comes from its URL alone. */
 export class UrlTagBackend extends RedisBackend {
@@ -42,7 +44,7 @@ export class UrlTagBackend extends RedisBackend {
     if (!(await this.#exists(prefixOf({ keyPrefix: this.#keyPrefix, hashTag: undefined }, queue)))) return
     if (!(await this.#exists(this.prefixOf(queue))))
       throw new BackendError(`queue ${describeName(queue)} ${PROBLEM}. ${REMEDY}`)
-    this.warn('MILLRACE_TARGET', `another queue of this name ${PROBLEM}. ${REMEDY}`, queue)
+    this.warn('MILLRACE_TARGET', `another queue with the same name ${PROBLEM}. ${REMEDY}`, queue)
   }
 
   async #exists(prefix: string): Promise<boolean> {

@@ -54,18 +54,20 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
         ? oldFormatError(`queue ${describeValue(queueOf(text('key')))} on the Redis server`, OLD_VERSION, VERSION)
         : new StoreVersionError('the Redis server', number('version'), KEY_AGEING_VERSION)
     case 'order': {
-      const why = `${number('count')} messages or keys wait: the redis backend arranges at most ${number('max')}`
+      const why = `${number('count')} messages or keys are waiting, because the redis backend can reorder at most ${number('max')}`
       const setting = text('setting')
       return new UnsupportedError('redis', setting, `${setting} cannot change while ${why}. ${drainFirst(setting)}`)
     }
     case 'key':
       return keyWithoutKeyQueue(text('key'))
     case 'expired':
-      return new TokenExpiredError('a request was repeated after its reply was deleted')
+      return new TokenExpiredError(
+        'a request was retried after Redis had deleted its stored reply, so its result is unknown. It was not run again',
+      )
     case 'overtaking':
       return new BackendUnavailableError('an earlier request has not reached the store')
     case 'forbidden':
-      return new BackendError(`NOPERM: the user of the Redis server lacks ${text('what')}. Nothing was changed`)
+      return new BackendError(`NOPERM: the ACL of the Redis user lacks ${text('what')}. Nothing was changed`)
     case 'unusable':
       return caughtError(`key ${describeValue(text('key'))} cannot be used: ${text('reason')}`)
     default:

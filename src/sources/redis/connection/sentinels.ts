@@ -171,7 +171,7 @@ export class Sentinels {
       client.subscribe(...CHANNELS).then(undefined, (error) => error),
     ])
     if (sentinel.client !== client) return
-    if (!Array.isArray(master)) throw new Error('a sentinel knows no master of this name')
+    if (!Array.isArray(master)) throw new Error('a sentinel does not monitor any master with the configured name')
     if (isReplyError(refusal)) this.events.next('unheard')
     sentinel.failures = 0
     const address = master.join(' ')

@@ -1,21 +1,25 @@
 /**
- * Lets the outcomes and the indexes of listings of all queues yield when the server has refused an enqueue for lack of memory.
+ * Frees memory after Redis has rejected an enqueue as out of memory. It asks every queue to delete surplus outcomes and
+ * its optional listing index. `Batcher` then retries the enqueue.
  *
- * A queue checks its outcomes only during its own calls. So those of a quiet queue would otherwise keep new messages out for an hour.
+ * A queue normally trims its outcomes only during its own calls. Without this file, the outcomes of an idle queue could
+ * block new messages for an hour.
  */
 import { inBackground } from '../../contract/runtime/background.ts'
 import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
 
-/** The longest wait of an enqueue. The scan for the names of the queues can take longer. */
+/** How long an enqueue waits for the clean-up at most. Scanning for the queue names can take longer. */
 const MAX_WAIT_MS = 2_000
-/** After a round that has freed nothing, the next one waits so many times as long as that round has taken, and a second at least. */
+/**
+ * After a clean-up that freed nothing, the next one waits this many times its duration, and at least `MIN_PAUSE_MS`.
+ */
 const PAUSE_FACTOR = 100
 const MIN_PAUSE_MS = 1_000
 
 export interface FullStore {
   readonly clock: Clock
   queueNames(): Promise<readonly string[]>
-  /** Resolves to whether the queue has deleted anything. */
+  /** Asks a queue to free memory. Resolves to whether it deleted anything. */
   shrink(queue: string): Promise<boolean>
 }
 
@@ -28,7 +32,7 @@ export class FullServer {
     this.store = store
   }
 
-  /** Resolves to whether the enqueue should try again. The enqueues of one moment share a round. Never rejects. */
+  /** Runs a clean-up, or joins the running one. Resolves to whether the enqueue should be retried. Never rejects. */
   async makeRoom(refused: string): Promise<boolean> {
     const { clock } = this.store
     if (clock.now() < this.#pausedUntil) return false
@@ -42,7 +46,10 @@ export class FullServer {
     return hasFreed
   }
 
-  /** A user may lack the right to list the queues, or to use one. */
+  /**
+   * Shrinks every queue. Ignores errors, because the Redis user may lack the permission to list the queues or to use
+   * one of them.
+   */
   async #shrinkAll(refused: string): Promise<boolean> {
     const { store } = this
     const beganAt = store.clock.now()

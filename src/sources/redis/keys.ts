@@ -1,32 +1,46 @@
 /**
- * The names of keys: `millrace:{queue}:` and what the key holds. The part in braces is the hash tag, by which a cluster
- * keeps all keys of a queue, or of all queues with one tag, in one slot. The groups of a topic have its tag:
- * `millrace:{@topic/news}/mail:`.
+ * Builds the names of the Redis keys and channels of a queue, and defines the versions of the stored format.
+ *
+ * A key is `millrace:{queue}:` plus a suffix, such as `ready`. The part in braces is the hash tag: a cluster stores all
+ * keys with the same tag in one hash slot, so one script call can use them all. The groups of a topic use the topic's
+ * tag, as in `millrace:{@topic/news}/mail:`.
  */
 import { topicOf } from '../../contract/reserved/names.ts'
 
-/** The format of a queue. */
+/** The version of the format in which a queue is stored. */
 export const VERSION = 5
-/** A queue has this format while it has `ageing` and key queues. An earlier release would misread their entries. */
+/**
+ * The format version of a queue that has both `ageing` and per-key queues. It differs from `VERSION` so that an earlier
+ * release rejects the queue instead of misreading its entries.
+ */
 export const KEY_AGEING_VERSION = 6
-/** The format of an older release. It has other keys, and the one with this suffix holds the settings. */
+/**
+ * The format version that `millrace/upgrade` converts. It uses other keys, and stores the settings in the key with
+ * `OLD_SUFFIX`.
+ */
 export const OLD_VERSION = 1
 export const OLD_SUFFIX = 'q'
 
-/** The keys of a queue, in the order that the script expects. `docs/formats.md` describes each. */
+/**
+ * The suffixes of a queue's Redis keys, in the order in which the script expects them. `docs/formats.md` describes
+ * each.
+ */
 export const SUFFIXES = [
   ...['queue', 'messages', 'ready', 'claimed', 'ended', 'delayed', 'expiring', 'dead', 'notes', 'arrivals'],
   ...['retries', 'failed'],
 ]
 export const KEYS_OF_QUEUE = SUFFIXES.length
 
-/** What the keys of a backend have in common. All queues with the same `hashTag` share a slot of a cluster. */
+/**
+ * The options that affect all key names of a backend. With a `hashTag`, all its queues share one hash slot of a
+ * cluster.
+ */
 export interface KeySpace {
   readonly keyPrefix: string
   readonly hashTag: string | undefined
 }
 
-/** Escapes braces, because they could end the tag. */
+/** Percent-encodes `%` and braces, because a brace in a name could close the hash tag early. */
 function escaped(name: string): string {
   return name.replace(/[{}%]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
 }
@@ -46,43 +60,46 @@ export function keysOf(prefix: string): string[] {
   return SUFFIXES.map((suffix) => `${prefix}:${suffix}`)
 }
 
-/** The prefix of all keys of a queue in the old format, which had no topics. */
+/** The prefix of all keys of a queue in the old format (`OLD_VERSION`), which had no topics. */
 export function oldPrefixOf(space: KeySpace, queue: string): string {
   return space.hashTag === undefined ? `${space.keyPrefix}millrace:{${escaped(queue)}}` : prefixOf(space, queue)
 }
 
-/** Finds the keys of queues by a pattern of `SCAN`, and the name of the queue in such a key of either format. */
+/**
+ * Returns the `SCAN` pattern that matches one key of each queue, and the functions that extract the queue's name from a
+ * matching key, in the current and in the old format.
+ */
 export function queueKeys(space: KeySpace) {
   const [before = ''] = prefixOf(space, '\0').split('\0')
   const namesBy = (prefix: typeof prefixOf, after: string) => (key: string) => {
     const name = unescaped(key.slice(before.length, -after.length).replace('}', ''))
-    // The pattern also finds the keys of backends with a `hashTag`.
+    // Rebuild the key to check it, because the pattern also matches the keys of other backends that have a `hashTag`.
     return prefix(space, name) + after === key ? [name] : []
   }
   return {
-    // Both suffixes begin with the old one.
+    // `:q*` matches both the old suffix `q` and the current suffix `queue`.
     pattern: `${before.replace(/[*?[\]\\]/g, '\\$&')}*:${OLD_SUFFIX}*`,
     namesIn: namesBy(prefixOf, `:${SUFFIXES[0]}`),
     oldNamesIn: namesBy(oldPrefixOf, `:${OLD_SUFFIX}`),
   }
 }
 
-/** The cache of the names of all queues: see `queue-names.ts`. */
+/** The Redis key that caches the names of all queues: see `queue-names.ts`. */
 export function namesKeyOf({ keyPrefix, hashTag }: KeySpace): string {
   return `${keyPrefix}millrace:${hashTag === undefined ? '' : `{${escaped(hashTag)}}:`}names`
 }
 
-/** The channel of a queue's hints. */
+/** The Pub/Sub channel on which the script wakes all consumers of a queue. */
 export function channelOf(prefix: string): string {
   return `${prefix}:hints`
 }
 
-/** The part of a key that decides on its slot: the first part in braces, or the whole key if that is empty. */
+/** The part of a key that a cluster hashes: the first non-empty part in braces, or else the whole key. */
 export function tagOf(key: string): string {
   return /\{([^}]+)\}/.exec(key)?.[1] ?? key
 }
 
-/** The slot of a key in a cluster: the low 14 bits of its tag's CRC-16/XMODEM. */
+/** The hash slot of a key in a cluster: the low 14 bits of the CRC-16/XMODEM of its hash tag. */
 export function slotOf(key: string): number {
   let crc = 0
   for (const byte of Buffer.from(tagOf(key))) {

@@ -1,11 +1,13 @@
 /**
- * Finds the names of the queues on a server or a cluster.
+ * Lists the names of all queues on a server or a cluster, for `RedisBackend.queueNames()`.
  *
- * Only a scan of all keys finds every queue, because earlier releases register none. A small database gets that scan each
- * time. In a large one the scan leaves its names in a sorted set that expires, and each process adds the queues that it opens
- * meanwhile. The set is only a cache: if the server loses it or refuses its commands, the next call scans again.
+ * Earlier releases do not register their queues anywhere, so only a `SCAN` of all keys finds every queue. A small
+ * database is scanned on every call. In a large database, the scan stores its result in a sorted set with an expiry,
+ * and each process adds the queues that it opens later. The set is only a cache: if the server loses it or denies
+ * access to it, the next call scans again.
  *
- * The set lies in a slot of its own in a cluster, so the script cannot write it.
+ * The client writes the set, not the Lua script, because in a cluster the set can be in another hash slot than the
+ * queue.
  */
 import { BackendError } from '../../contract/errors/errors.ts'
 import type { Argument, RedisClient } from './client.ts'
@@ -21,19 +23,24 @@ import {
   SUFFIXES,
 } from './keys.ts'
 
-/** How many keys one `SCAN` reads, and how many names one command takes. The server does nothing else in the meantime. */
+/** The `COUNT` of one `SCAN`, and the most names in one command. Limits how long a command blocks the server. */
 const AT_ONCE = 1_000
-/** A server with more pages of keys is large. */
+/** A server whose keys need more `SCAN` pages than this counts as large, so its queue names are cached. */
 const MAX_SMALL_PAGES = 10
-/** A queue that only an earlier release has opened may be missing from the names for so long. */
+/**
+ * How long the cache lives. A queue that only an earlier release has opened can be missing from the list for this long.
+ */
 const CACHE_MS = 600_000
 
-/** This member of the set is no queue. Its score says whether a scan has ended since the set was made. */
+/**
+ * A special member of the cached set. It is not a queue name: its score says whether the scan that fills the set has
+ * finished.
+ */
 const STATE = ''
 const [FILLING, COMPLETE] = [0, 1]
 
 interface Found {
-  /** The queues with keys of today's format. */
+  /** The queues that have keys in the current format. */
   readonly names: Set<string>
   /** The queues that have or had keys of the old format. */
   readonly oldNames: Set<string>
@@ -51,7 +58,10 @@ export class QueueNames {
     this.#key = namesKeyOf(space)
   }
 
-  /** Names the queues of the old format too. Otherwise their store would look empty. */
+  /**
+   * Lists all queues, from the cache if possible. Includes queues in the old format, so that their store does not look
+   * empty.
+   */
   async list(): Promise<Iterable<string>> {
     const cached = await this.#readCache()
     return cached ? this.#existing(cached) : this.#scanAndCache()
@@ -61,13 +71,13 @@ export class QueueNames {
     return this.#namesIn(await this.scan())
   }
 
-  /** Adds a queue to the cache, if there is one. Never rejects, because the next scan finds the queue in any case. */
+  /** Adds a queue to the cache, if the cache exists. Never rejects, because the next scan finds the queue anyway. */
   async add(queue: string): Promise<void> {
     const callOrSkip = (command: string, ...args: Argument[]) => this.#call(command, this.#key, ...args).catch(() => 0)
     if (this.#connection.isOpen && (await callOrSkip('EXISTS'))) await callOrSkip('ZADD', 0, queue)
   }
 
-  /** Scans the keys of each server, up to `maxPages` pages of them. */
+  /** Scans the keys of each master for queues. Stops after `maxPages` pages on each. */
   async scan(maxPages = Number.POSITIVE_INFINITY): Promise<Found> {
     const { pattern, namesIn, oldNamesIn } = queueKeys(this.#space)
     const nodes = await this.#connection.masters()
@@ -78,7 +88,8 @@ export class QueueNames {
   }
 
   async #readCache(): Promise<string[] | undefined> {
-    // One command reads the names and the state, so the set cannot expire between them. A complete state comes last.
+    // Read the names and the `STATE` member in one command, so that the set cannot expire in between. If the set is
+    // complete, `STATE` has the highest score, and comes last.
     const reply = (await this.#callIfAllowed('ZRANGE', this.#key, 0, -1, 'WITHSCORES')) as unknown[] | undefined
     const entries = reply?.flat().map(String) ?? []
     return entries.at(-1) === `${COMPLETE}` ? entries.slice(0, -2).filter((_, index) => index % 2 === 0) : undefined
@@ -87,7 +98,8 @@ export class QueueNames {
   async #scanAndCache(): Promise<string[]> {
     const start = await this.scan(MAX_SMALL_PAGES)
     if (start.isWhole) return this.#namesIn(start)
-    // Make the set first, and scan from the start. So each new queue either adds itself or is there for the scan.
+    // Create the set first, and only then scan from the start. A queue that is created meanwhile either adds itself to
+    // the set or is found by the scan.
     await this.#callIfAllowed('ZADD', this.#key, 'NX', FILLING, STATE)
     const expires = await this.#callIfAllowed('PEXPIRE', this.#key, CACHE_MS)
     const names = await this.listWithoutCache()
@@ -112,7 +124,7 @@ export class QueueNames {
   }
 
   async #exists(queue: string): Promise<boolean> {
-    // A scan names the queues that the user may not read too.
+    // If the ACL denies `EXISTS`, keep the name, because a scan also lists the queues that the user may not read.
     if ((await this.#callIfAllowed('EXISTS', `${prefixOf(this.#space, queue)}:${SUFFIXES[0]}`)) !== 0) return true
     return (
       Number(await this.#call('HGET', `${oldPrefixOf(this.#space, queue)}:${OLD_SUFFIX}`, 'format')) === OLD_VERSION
@@ -123,14 +135,20 @@ export class QueueNames {
     return this.#connection.use((client) => client.callBuffer(command, ...args))
   }
 
-  /** Fulfils with `undefined` if the server refuses the command, as an access list or a full memory may. */
+  /**
+   * Sends a command. Resolves to `undefined` if the server rejects it permanently, for example because of an ACL or a
+   * full memory.
+   */
   #callIfAllowed(command: string, ...args: readonly Argument[]): Promise<unknown> {
     return this.#call(command, ...args).catch((error: Error) => {
       if (!(error instanceof BackendError)) throw error
     })
   }
 
-  /** A key may come twice. Each page is a call of its own, or a long scan would count as silence. */
+  /**
+   * Returns the matching keys, possibly with duplicates. Each page is a separate request, so that a long scan does not
+   * trigger the timeout for a silent server.
+   */
   async #keysLike(node: RedisClient, pattern: string, maxPages: number) {
     const keys: string[] = []
     let cursor = '0'

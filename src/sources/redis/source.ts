@@ -1,16 +1,16 @@
 /**
- * The text of the script. The build replaces this module by one with the finished text, so that the published package
- * reads no files and can be bundled.
+ * Builds the source text of the Lua script from the files in `lua/`, for `backend.ts`. The build replaces this module
+ * with the finished text, so that the published package reads no files and can be bundled.
  *
  * The files of `lua/`, in reading order:
  *
- *   constants.ts    the words in capitals
- *   head.lua        the time, and how a queue is read and saved
- *   run.lua         runs the operations of a call
- *   fast-path.lua   the plain enqueue, claim and ack
- *   lifecycle/      the rules of a message's life. Files and functions have the names of their twins in `sources/lifecycle`
- *   store/          the parts that only Redis needs. Begin with `verbs.lua` and `wire.lua`
- *   assemble.ts     puts them together, checks each name, and formats the integers of commands
+ *   constants.ts    the upper-case constants that the Lua uses
+ *   head.lua        reads the clock, and loads and saves the state of a queue
+ *   run.lua         the main loop, which runs the operations of one script call
+ *   fast-path.lua   optimised versions of the plain enqueue, claim and ack
+ *   lifecycle/      the queue logic. Files and functions are named after their TypeScript versions in `sources/lifecycle`
+ *   store/          the parts that only Redis needs. Start with `verbs.lua` and `wire.lua`
+ *   assemble.ts     joins the files, checks every name, and formats the integer arguments of commands
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { assemble, type LuaFile } from './lua/assemble.ts'
@@ -27,7 +27,10 @@ function readAll(folder: string): LuaFile[] {
   return names.sort().map((name) => read(`${folder}/${name}`))
 }
 
-/** A script whose `main` file can use all modules, and more commands. @internal */
+/**
+ * Builds a script with `main` as its entry point and all Lua modules. `commands` are the extra Redis commands that it
+ * may call. @internal
+ */
 export function scriptWith(main: LuaFile, commands: Readonly<Record<string, number>> = {}): string {
   return assemble({
     heads: [read('head.lua'), read('fast-path.lua')],

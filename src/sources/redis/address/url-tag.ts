@@ -1,8 +1,10 @@
 /**
- * Guards the queues that an older release has stored. It ignored `?hashTag=` in a URL, so their keys have no tag.
+ * Detects queues that an older release stored under untagged keys, because it ignored `?hashTag=` in the URL.
+ * `redisBackend()` uses this subclass when the tag comes only from the URL, and the target is not a cluster.
  *
- * Such a queue is refused, because its messages would stay behind. To use its keys would be a guess: they may as well
- * belong to another application, from which the tag should keep this one apart.
+ * Opening such a queue throws, because its messages would otherwise be left behind unnoticed. Silently using the
+ * untagged keys would be unsafe too: they may belong to another application, from which the tag is meant to separate
+ * this one.
  */
 import { BackendError } from '../../../contract/errors/errors.ts'
 import { describeName } from '../../../contract/text/safe-text.ts'
@@ -18,7 +20,7 @@ const REMEDY =
   'To keep processing the messages under those keys, take hashTag out of the URL. ' +
   'To leave them behind and use the tagged keys, pass the tag as an option: redisBackend(url, { hashTag })'
 
-/** A backend whose `hashTag` comes from its URL alone. */
+/** A backend whose `hashTag` is set in the URL, but not in the options. */
 export class UrlTagBackend extends RedisBackend {
   readonly #keyPrefix: string
 
@@ -27,7 +29,7 @@ export class UrlTagBackend extends RedisBackend {
     this.#keyPrefix = target.keyPrefix
   }
 
-  /** The first request of each queue proposes its settings. */
+  /** Runs the check inside `settings()`, because that is the first request of every queue. */
   protected override createDriver(queue: string) {
     const driver = super.createDriver(queue)
     const settings = driver.settings.bind(driver)
@@ -49,7 +51,8 @@ export class UrlTagBackend extends RedisBackend {
 
   async #exists(prefix: string): Promise<boolean> {
     const keys = [SUFFIXES[0], OLD_SUFFIX].map((suffix) => `${prefix}:${suffix}`)
-    // An access list may allow only the tagged keys. Then no release has used the others with this URL.
+    // An ACL may allow only the tagged keys. In that case, no older release can have written the untagged keys with
+    // this URL.
     const found = await this.run(EXISTS, keys, []).catch((error) => {
       if (/NOPERM/.test(String(error))) return 0
       throw error

@@ -1,8 +1,13 @@
 /**
- * The requests that list the messages of one key. `lua/store/key-listing.lua` is the other end.
+ * Encodes and decodes the operations that list waiting or claimed messages, either of one key or of a whole queue, for
+ * `RedisDriver`. `lua/store/key-listing.lua` is the server's side of `listOfKey`.
  *
- * The index of delayed messages may come or go between two pages, and has another order than `list`, which the engine searches without it.
- * So a search stays a search. A listing that loses its index goes on as one, and skips the arrivals that it has passed.
+ * The delayed messages of one key are listed from an optional index. Without the index, the engine searches the pages
+ * of `list` instead, which have a different order. The index may appear or disappear between two pages, so two rules
+ * apply:
+ *
+ * - A listing that began as a search continues as a search.
+ * - A listing that loses its index continues as a search, and skips the messages that it has already returned.
  */
 import type { KeyPage, Page, Paged, PagedOfKey, StoredMessage } from '../../../contract/driver/driver.ts'
 import { pageIn, storedMessage } from './listings.ts'
@@ -10,7 +15,10 @@ import { memberOf } from './records.ts'
 import { list } from './requests.ts'
 import { bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn } from './wire.ts'
 
-/** The last member from the index. Once the search has begun, the cursor of `list` comes before it. */
+/**
+ * Parses the cursor of a listing that began in the index. `passed` is the last member read from the index. `searched`
+ * is the cursor of `list`, if the listing has since become a search.
+ */
 const OF_INDEX = /^(?:after (?<searched>[\w-]+) )?0:(?<passed>.*)/s
 
 export function isOfSearch(state: StoredMessage['state'], { after }: Page): boolean {

@@ -1,5 +1,6 @@
 /**
- * Reads the MessagePack that the script's `cmsgpack` writes.
+ * A minimal MessagePack decoder for the values that the Lua script writes with `cmsgpack`. The client uses it to read
+ * the optional fields of message records and the outages of keys.
  */
 
 export function unpack<T>(bytes: Buffer): T {

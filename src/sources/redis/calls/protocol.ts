@@ -1,22 +1,29 @@
 /**
- * The numbers that the client and the script must agree on.
+ * The constants that the TypeScript client and the Lua script must agree on. `lua/constants.ts` passes them to the
+ * script.
  */
 
-/** The most messages that one operation moves, and the most arguments that Lua passes to a command. */
+/** The most messages that one operation moves, and the most items that Lua passes to one Redis command. */
 export const MAX_PER_OPERATION = 1_000
 
-/** The reply to an operation whose messages all had the usual result. */
+/** A short reply that means that every message of the operation had the usual result, such as "enqueued" or "acked". */
 export const AS_USUAL = 1
 
-/** The name of a claim begins with its fence, in so many hexadecimal digits. */
+/** The number of hexadecimal digits of the fence, with which a claim's name begins. */
 export const FENCE_DIGITS = 14
 
-/** The name of a waiter is a number with so many digits: see `lua/store/waiters.lua`. */
+/** The number of decimal digits in a waiter's name: see `lua/store/waiters.lua`. */
 export const WAITER_NAME_SIZE = 15
-/** The first digit of a waiter's name in a cluster. */
+/**
+ * In a cluster, a waiter's name starts with this digit, which tells the script not to rely on the receiver count of
+ * `PUBLISH`.
+ */
 export const IN_CLUSTER = '2'
-/** Stands for the name in the claim of a driver that receives no hints. */
+/** Replaces the waiter's name in a claim from a driver that is not subscribed to wake-up hints. */
 export const NOT_LISTENING = ''
 
-/** Begins the field with the answers of a session. Up to 0.17.0 it had fewer dots: see `lua/store/format.lua`. */
+/**
+ * The prefix of the hash field that stores a session's replies. Up to 0.17.0 it had fewer dots, which is how
+ * `lua/store/format.lua` recognises older processes.
+ */
 export const SESSION_PREFIX = 'a:..'

@@ -1,5 +1,7 @@
 /**
- * Turns the refusals of the script into errors.
+ * Converts the script's refusals to Millrace errors, for `batcher.ts` and `driver.ts`. A refusal is a normal reply that
+ * reports a failure, such as a full queue. The script avoids Lua errors, because Redis would not undo its earlier
+ * writes.
  */
 
 import {
@@ -21,19 +23,25 @@ import { type Fields, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './
 
 const REFUSAL = Buffer.from('refusal')
 
-/** The fields of a refusal, or `undefined` for any other reply. Quick, because every reply comes through here. */
+/** Returns the fields of a refusal, or `undefined` for any other reply. Must be fast, because it checks every reply. */
 function fieldsOfRefusal(reply: Reply): Fields | undefined {
   const name = Array.isArray(reply) && reply.length === 2 ? reply[0] : undefined
   return name instanceof Uint8Array && REFUSAL.equals(name) ? fieldsIn(fieldIn(reply, 'refusal')) : undefined
 }
 
-/** Whether the server has no settings for the queue, because it has lost the queue. */
+/**
+ * Whether the reply says that the server has no settings for the queue, for example after a restart without
+ * persistence.
+ */
 export function isQueueLost(reply: Reply): boolean {
   const { kind } = fieldsOfRefusal(reply) ?? {}
   return kind !== undefined && textIn(kind) === 'lost'
 }
 
-/** The error that the script has answered, if any. `queueOf` returns the queue of a key. */
+/**
+ * Returns the error for a reply that is a refusal, or else `undefined`. `queueOf` maps a Redis key to the name of its
+ * queue.
+ */
 export function refusalIn(reply: Reply, queueOf: (key: string) => string): MillraceError | undefined {
   const refusal = fieldsOfRefusal(reply)
   return refusal && errorOf(refusal, queueOf)
@@ -75,7 +83,10 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
   }
 }
 
-/** An error that the script has caught. It lasts or passes as it would have if the server had sent it. */
+/**
+ * Converts an error that the script caught. It counts as permanent or temporary exactly as if the server had replied
+ * with it.
+ */
 function caughtError(reason: string): MillraceError {
   return asBackendError(
     Object.assign(new Error(`in user_script: ${reason}`), { name: 'ReplyError' }),

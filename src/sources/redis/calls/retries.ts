@@ -1,5 +1,6 @@
 /**
- * The operations of `lua/lifecycle/retries.lua`.
+ * Encodes and decodes the operations that list, count or end the messages that wait for a retry, for `RedisDriver`.
+ * `lua/lifecycle/retries.lua` is the server's side.
  */
 import type {
   Paged,
@@ -14,7 +15,10 @@ import { pageIn, storedMessage } from './listings.ts'
 import { generalOperation, list } from './requests.ts'
 import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.ts'
 
-/** The cursor of a search begins with the instant of its start. */
+/**
+ * Parses the cursor of a listing that scans all messages because the index is incomplete:
+ * `<start time of the scan>/<position>`.
+ */
 const SEARCH_CURSOR = /^(\d+)\/(.*)$/s
 
 export function listRetries(page: RetryPage): ScriptOperation<Paged<StoredMessage>> {

@@ -1,11 +1,13 @@
 /**
- * Reads the parts of a reply. Strings come as buffers. Each function throws if a part does not have the expected form. Then
- * the request is repeated.
+ * Type-checked accessors for the parts of a script reply, used by all decoders in this folder. Strings arrive as
+ * buffers. Each function throws if a part has an unexpected type, which makes the engine retry the request.
  */
 
 export type Reply = number | Buffer | null | readonly Reply[]
 
-/** The parts of a reply by their names. True is 1, and false is absent: see `lua/store/wire.lua`. */
+/**
+ * The named fields of a reply. Lua's `true` arrives as 1, and `false` fields are left out: see `lua/store/wire.lua`.
+ */
 export type Fields = Readonly<Record<string, Reply | undefined>>
 
 export function arrayIn(reply: Reply | undefined, length?: number): readonly Reply[] {

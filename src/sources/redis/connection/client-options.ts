@@ -1,25 +1,29 @@
 /**
- * The options of ioredis that replace those of the caller.
+ * The ioredis options that override the caller's options in every client that `target.ts` creates.
  *
- * The caller says where the server is, and how to log in. No other option may change the replies, repeat a command, or keep
- * a timer running.
+ * The caller decides where the server is and how to log in. The overrides ensure that no other option changes the
+ * format of replies, resends a command, or leaves a timer running.
  */
 
-/** The time limits of one attempt to connect. They grow on a slow link. */
+/** The timeouts of one attempt to connect. `Connection` raises them after a timeout, for slow networks. */
 export interface Timeouts {
-  /** The whole attempt. */
+  /** The timeout of the whole attempt. */
   readonly connectMs: number
-  /** One question to one sentinel, or to one node of a cluster. After this time the client asks the next one. */
+  /** The timeout of one query to a sentinel or a cluster node. After it, the client asks the next sentinel or node. */
   readonly askMs: number
 }
 
-/** The server is a replica, or has become one. Its name, or Sentinel, may lead to the master. */
+/**
+ * Matches the errors of a server that is or has become a replica. A new connection, through DNS or Sentinel, may reach
+ * the master.
+ */
 const IS_REPLICA = /\b(READONLY|MASTERDOWN|REDIRECT)\b/
 
-/** For the client of one server. */
+/** The overrides for a client of a single server. */
 export function serverOptions({ connectMs, askMs }: Timeouts) {
   return {
-    // A client lives for one connection. The engine repeats requests with their tokens, and that opens the next one.
+    // A client never reconnects or resends. The engine retries failed requests with their idempotency tokens, and that
+    // retry creates a new client.
     lazyConnect: false,
     retryStrategy: null,
     sentinelRetryStrategy: null,
@@ -28,7 +32,8 @@ export function serverOptions({ connectMs, askMs }: Timeouts) {
     enableAutoPipelining: false,
     noDelay: true,
 
-    // The replies have one shape, and come from the master. The backend adds the key prefix, because channels need it too.
+    // Replies must always have the same format, and come from the master. The backend adds the key prefix itself,
+    // because ioredis would not add it to channel names.
     keyPrefix: '',
     protocol: 2,
     replyMapping: 'legacy',
@@ -40,13 +45,14 @@ export function serverOptions({ connectMs, askMs }: Timeouts) {
     himportFieldsets: undefined,
     showFriendlyErrorStack: false,
 
-    // These two send commands that a server may refuse. The client then gives up, or prints a warning.
+    // The ready check and the client info send commands that a server may reject. ioredis would then give up, or print
+    // a warning.
     enableReadyCheck: false,
     disableClientInfo: true,
-    // `sentinels.ts` hears of a failover earlier, and its sockets let the process end.
+    // `sentinels.ts` detects a failover earlier than ioredis, and its sockets do not keep the process alive.
     failoverDetector: false,
 
-    // `silence.ts` limits the wait for a reply.
+    // `silence.ts` implements the timeout for replies.
     commandTimeout: undefined,
     socketTimeout: undefined,
     blockingTimeout: undefined,
@@ -57,17 +63,18 @@ export function serverOptions({ connectMs, askMs }: Timeouts) {
   }
 }
 
-/** For the client of a cluster. `redisOptions` are the caller's options for its nodes. */
+/** The overrides for a `Cluster` client. `redisOptions` are the caller's options for the individual nodes. */
 export function clusterOptions(timeouts: Timeouts, redisOptions: object | undefined) {
   return {
     lazyConnect: false,
     clusterRetryStrategy: null,
     clusterNodeRetryStrategy: null,
-    // A command may wait while its node connects. It fails with that attempt, because no client connects twice.
+    // Let a command wait while its node connects. If that attempt fails, the command fails too, because no client
+    // reconnects.
     enableOfflineQueue: true,
     enableAutoPipelining: false,
 
-    // The client follows a slot that moves. It repeats no command after a lost connection.
+    // Follow redirections when a hash slot moves, but never resend a command after a lost connection.
     maxRedirections: 16,
     retryDelayOnMoved: 0,
     retryDelayOnTryAgain: 100,
@@ -80,9 +87,10 @@ export function clusterOptions(timeouts: Timeouts, redisOptions: object | undefi
     himportFieldsets: undefined,
     showFriendlyErrorStack: false,
 
-    // The check sometimes fails while a node is still connecting. If the cluster is down, the commands fail anyway.
+    // The ready check sometimes fails while a node is still connecting. If the cluster is down, the commands fail
+    // anyway.
     enableReadyCheck: false,
-    // These two keep timers and sockets that hold the process.
+    // Slot refreshes and sharded subscribers use timers and sockets that would keep the process alive.
     slotsRefreshInterval: undefined,
     shardedSubscribers: false,
     slotsRefreshTimeout: timeouts.askMs,

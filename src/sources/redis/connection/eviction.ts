@@ -1,20 +1,24 @@
 /**
- * Reads from `INFO` which keys a full server deletes. Hosted servers have policies of their own, such as Upstash's `optimistic-volatile`,
- * and may hide their limit. So only the policies of Redis itself count as safe.
+ * Reads the server's eviction policy from the output of `INFO`, for `server-check.ts` and `space.ts`.
+ *
+ * Hosted servers may have their own policies, such as Upstash's `optimistic-volatile`, and may hide their memory limit.
+ * So an unknown policy is assumed to evict messages.
  */
 
-/** These policies evict only keys that expire, and a lasting queue with messages has none. */
+/**
+ * These policies evict only keys with an expiry. A queue that holds messages has no such keys, unless it is ephemeral.
+ */
 const VOLATILE = /^volatile-(lru|lfu|lrm|random|ttl)$/
 const ALL_KEYS = /^allkeys-(lru|lfu|lrm|random)$/
 
 export interface Eviction {
   /** The server's `maxmemory-policy`. */
   readonly policy: string
-  /** Whether it may delete the messages of a lasting queue. */
+  /** Whether the policy may evict the messages of a queue that is not ephemeral. */
   readonly takesMessages: boolean
 }
 
-/** `undefined` if the server evicts nothing, or shows no policy. */
+/** Parses the output of `INFO`. Returns `undefined` if the server evicts nothing, or does not report a policy. */
 export function evictionIn(info: string): Eviction | undefined {
   const policy = /^maxmemory_policy:(\S+)/m.exec(info)?.[1] ?? 'noeviction'
   const isVolatile = VOLATILE.test(policy)

@@ -1,12 +1,14 @@
 /**
- * Listens to the sentinels, so that no request goes to a master that they are replacing.
+ * Subscribes to the events of the Redis sentinels, so that `Connection` sends no request to a master that they are
+ * replacing.
  *
  *     steady ──a sentinel leads a failover──▶ failing over ──it promotes a replica, or gives up──▶ steady
  *
- * After `SENTINEL FAILOVER` the old master takes writes for some ten seconds, and all of them are lost. `+switch-master` comes
- * about a second after the replica has stopped following. Only the leader's first event comes before that.
+ * After `SENTINEL FAILOVER`, the old master accepts writes for about ten seconds, and all of them are lost. The usual
+ * event, `+switch-master`, arrives about a second after the replica has stopped replicating. Only `+elected-leader`
+ * arrives early enough, so requests pause from that event on.
  *
- * No timer connects to a lost sentinel again. The next request does, so an idle process can end.
+ * A lost sentinel is reconnected by the next request, not by a timer, so that an idle process can exit.
  */
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'
@@ -23,13 +25,19 @@ const CHANNELS = [
   '-failover-abort-slave-timeout',
   '+sentinel',
 ]
-/** How long requests wait for the end of a failover. Its leader may have died. */
+/** How long requests wait for a failover to finish at most, in case the sentinel that leads it has crashed. */
 const FAILOVER_MS = 5_000
-/** The least time between two rounds of connecting to lost sentinels. */
+/** The minimum time between attempts to reconnect to lost sentinels. */
 const RETRY_MS = 1_000
-/** A discovered sentinel is forgotten after so many failed connections in a row. Its machine may be gone for good. */
+/**
+ * A discovered sentinel is forgotten after this many failed connections in a row, because its machine may have been
+ * removed.
+ */
 const MAX_FAILURES = 100
-/** The sentinels are silent for months. TCP's probes keep firewalls from forgetting the connection, and find a dead one. */
+/**
+ * A sentinel may send nothing for months. TCP keep-alive stops firewalls from dropping the connection, and detects a
+ * dead one.
+ */
 const KEEP_ALIVE_MS = 10_000
 const NEVER = Number.POSITIVE_INFINITY
 
@@ -38,9 +46,9 @@ interface Sentinel {
   readonly isDiscovered: boolean
   failures: number
   client?: RedisClient | undefined
-  /** Fulfils when the sentinel has answered on this connection. */
+  /** Resolves when the sentinel has answered on the current connection. */
   answered?: Promise<unknown>
-  /** The master that it has named last. */
+  /** The address of the master, as this sentinel last reported it. */
   master?: string | undefined
 }
 
@@ -48,15 +56,18 @@ export class Sentinels {
   readonly options: () => RedisOptions
   readonly copy: (timeouts: Timeouts, own: object) => RedisClient
   readonly clock: Clock
-  /** `'unheard'`: a sentinel has refused the subscription. */
+  /**
+   * Emits when a failover starts, when the master has changed, and (`'unheard'`) when a sentinel rejects the
+   * subscription.
+   */
   readonly events = new Subject<'failing-over' | 'moved' | 'unheard'>()
-  /** In the order in which a client asks them. */
+  /** The known sentinels, in the order in which a new client asks them for the master. */
   #known: Sentinel[]
-  /** The master of the last failover. Each sentinel announces it. */
+  /** The new master of the last failover. Every sentinel announces it, so this filters out the duplicates. */
   #announced: string | undefined
   #failover: { readonly ended: Promise<void>; readonly end: () => void } | undefined
   #catchingUp: Promise<void> | undefined
-  /** `NEVER` while each sentinel has a connection. */
+  /** When to reconnect to lost sentinels. `NEVER` while all sentinels are connected. */
   #retryAt = 0
 
   constructor(options: () => RedisOptions, copy: (timeouts: Timeouts, own: object) => RedisClient, clock: Clock) {
@@ -66,7 +77,7 @@ export class Sentinels {
     this.#known = (options().sentinels ?? []).map((address) => ({ address, isDiscovered: false, failures: 0 }))
   }
 
-  /** Fulfils when one sentinel has answered, and no failover is under way. Rejects when all sentinels have failed. */
+  /** Resolves when at least one sentinel has answered and no failover is in progress. Rejects if all sentinels fail. */
   async steady(timeouts: Timeouts): Promise<void> {
     this.#listen(timeouts)
     await this.#firstAnswer()
@@ -74,8 +85,9 @@ export class Sentinels {
   }
 
   /**
-   * Connects to the sentinels that have no connection. If all were lost, a failover may have passed unheard. A reply then
-   * waits for a sentinel's answer, but only for a moment, because the master works without them.
+   * Passes on a reply from the master, after giving failover events a chance to arrive. Also reconnects to lost
+   * sentinels. If all were lost, this process may have missed a failover, so the reply waits for a sentinel's answer.
+   * That wait is short, because the master works without sentinels.
    */
   async confirm<T>(reply: Promise<T>, timeouts: Timeouts): Promise<T> {
     if (this.#retryAt !== NEVER && this.clock.now() >= this.#retryAt) {
@@ -85,14 +97,15 @@ export class Sentinels {
       if (mayHaveMissed) this.#catchingUp = this.#catchUp(timeouts)
     }
     const [value] = await Promise.all([reply, this.#catchingUp])
-    // After a stall, a reply of the old master may be read before an older event. The second tick reads all sockets again.
+    // After the event loop was blocked, a reply from the old master may be read before an earlier failover event.
+    // Yielding twice makes Node read all sockets again first.
     await this.clock.yieldToEventLoop()
     await this.clock.yieldToEventLoop()
     return value
   }
 
   connectToMaster(timeouts: Timeouts): RedisClient {
-    // A sentinel that has not answered may be frozen.
+    // Ask the sentinels that have answered first, because the others may be frozen.
     const order = this.#known.toSorted((one, other) => Number(!one.master) - Number(!other.master))
     const client = this.copy(timeouts, { sentinels: order.map(({ address }) => address), updateSentinels: false })
     client.on('sentinelError', () => {
@@ -141,7 +154,7 @@ export class Sentinels {
       password: options.sentinelPassword,
       tls: options.sentinelTLS,
       keepAlive: KEEP_ALIVE_MS,
-      // A socket that connects holds the process.
+      // Keep this short, because a socket that is still connecting keeps the process alive.
       connectTimeout: timeouts.askMs,
       enableOfflineQueue: true,
     })
@@ -157,14 +170,15 @@ export class Sentinels {
         failure ??= error
         hangUp(client)
       })
-      // After a wrong password the sentinel may still answer, as to its default user.
+      // Fail if any error occurred, even if the sentinel answered: after a wrong password, it may answer as its default
+      // user.
       .then(() => failure && Promise.reject(failure))
     sentinel.answered.catch(() => {})
   }
 
   async #greet(sentinel: Sentinel, client: RedisClient, timeouts: Timeouts): Promise<void> {
     const { name = '', updateSentinels } = this.options()
-    // Sent together, so that no failover falls between the answer and the subscription.
+    // Send these commands together, so that no failover can happen unnoticed between the answer and the subscription.
     const [master, others, refusal] = await Promise.all([
       client.callBuffer('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name),
       updateSentinels ? client.callBuffer('SENTINEL', 'SENTINELS', name).catch(() => []) : [],
@@ -175,13 +189,14 @@ export class Sentinels {
     if (isReplyError(refusal)) this.events.next('unheard')
     sentinel.failures = 0
     const address = master.join(' ')
-    // The master may have changed while this sentinel had no connection.
+    // The master may have changed while this process was disconnected from the sentinel.
     if (address !== (sentinel.master ?? address)) this.#onMoved(sentinel, address)
     sentinel.master = address
     for (const other of others as Buffer[][]) {
       const fields = other.map(String)
       const field = (key: string) => fields[fields.indexOf(key) + 1] ?? ''
-      // A sentinel that has just started or restarted is only `disconnected`, and no later event would name it.
+      // Skip only sentinels that are down. One that has just started is flagged `disconnected`, and no later event
+      // would announce it.
       if (!field('flags').includes('s_down')) this.#discover(field('ip'), field('port'))
     }
     if (this.#retryAt === 0) this.#listen(timeouts)
@@ -195,8 +210,11 @@ export class Sentinels {
   }
 
   /**
-   * The texts are `master NAME HOST PORT`, `KIND ID HOST PORT @ NAME HOST PORT` for another server of that master, and for a
-   * switch `NAME HOST PORT NEW_HOST NEW_PORT`.
+   * Handles a sentinel event. `text` has one of these formats:
+   *
+   * - `master NAME HOST PORT`, for an event about the master
+   * - `KIND ID HOST PORT @ NAME HOST PORT`, for an event about a replica or a sentinel of that master
+   * - `NAME HOST PORT NEW_HOST NEW_PORT`, for `+switch-master`
    */
   #onEvent(sentinel: Sentinel, channel: string, text: string): void {
     const words = text.split(' ')
@@ -229,7 +247,7 @@ export class Sentinels {
     sentinel.master = master
     if (master === this.#announced) return
     this.#announced = master
-    // The other sentinels may still name the old master.
+    // Ask this sentinel first from now on, because the others may still report the old master.
     this.#known = [sentinel, ...this.#known.filter((each) => each !== sentinel)]
     this.events.next('moved')
     this.#failover?.end()

@@ -1,22 +1,30 @@
 /**
- * Notices that a connection has gone silent. A network can fail without closing a connection, and then a command would
- * wait for its reply for ever. In a cluster it watches each node by itself, so that a frozen one does not stop the others.
+ * A watchdog that tells `Connection` when the server has sent nothing for too long while replies are pending. A network
+ * can fail without closing the socket, and a command would then wait for ever. In a cluster, each node is watched
+ * separately, so that a frozen node does not affect the others.
  *
- * It counts checks, and does not measure the time. So the time in which this process was busy does not count as silence.
+ * The watchdog counts its periodic checks instead of reading the clock, so time in which this process blocked its event
+ * loop does not count as silence.
  *
- * The timer of this watch keeps the process alive while a reply is pending. The sockets do not.
+ * Its timer keeps the process alive while a reply is pending. The sockets do not.
  */
 import { Alarm, type Clock } from '../../../contract/runtime/clock.ts'
 import type { Argument, RedisClient } from '../client.ts'
 
-/** How long a connection may be silent while replies are pending. Doubles with each cut in a row. */
+/** How long a connection may be silent while replies are pending. The limit doubles after each consecutive timeout. */
 const SILENCE_LIMIT_MS = 2_000
 const MAX_SILENCE_LIMIT_MS = 30_000
 const CHECK_MS = 500
-/** The assumed speed of a request, because the socket does not say how much it has sent. Halves with each cut. */
+/**
+ * The assumed upload speed, which gives large requests more time. The socket does not report how much it has really
+ * sent. The speed halves after each timeout.
+ */
 const BYTES_PER_MS = 1_000
 const MIN_BYTES_PER_MS = 10
-/** How long a cut lowers that speed. A reply does not restore it, because small requests pass a slow link in time. */
+/**
+ * How long the assumed speed stays lower after a timeout. A reply does not reset it, because small requests succeed
+ * even on a slow network.
+ */
 const SLOW_LINK_MS = 600_000
 
 interface Silence {
@@ -28,17 +36,17 @@ export class SilenceWatch {
   readonly clock: Clock
   readonly clients: () => readonly RedisClient[]
   readonly cut: (client: RedisClient, error: Error) => void
-  /** The function that rejects each pending reply, and the arguments of its request. */
+  /** Maps the `reject` function of each pending request to the request's arguments. */
   readonly #pending = new Map<(error: Error) => void, readonly Argument[]>()
-  /** The clients that owed a reply at the last check. */
+  /** The clients that were waiting for a reply at the last check, and how long each has been silent. */
   #silences = new Map<RedisClient, Silence>()
   #limitMs = SILENCE_LIMIT_MS
   #bytesPerMs = BYTES_PER_MS
   #cutAt = 0
-  /** Is set while any reply is pending. All replies share it. */
+  /** The timer of the next check. It runs while any reply is pending. */
   readonly #alarm: Alarm
 
-  /** `clients` returns one client for each socket. Calls `cut` with one that has been silent for too long. */
+  /** `clients` returns one client for each socket. `cut` is called with a client that has been silent for too long. */
   constructor(clock: Clock, clients: () => readonly RedisClient[], cut: (client: RedisClient, error: Error) => void) {
     this.clock = clock
     this.clients = clients
@@ -46,7 +54,7 @@ export class SilenceWatch {
     this.#alarm = new Alarm(clock, () => this.#check())
   }
 
-  /** Settles with the reply to a request with these arguments, or by `rejectAll`. */
+  /** Watches a pending request. The result settles like `reply`, unless `rejectAll()` rejects it first. */
   watch<T>(reply: Promise<T>, args: readonly Argument[]): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.#pending.set(reject, args).size === 1) this.#checkLater()
@@ -77,7 +85,7 @@ export class SilenceWatch {
 
   #stopChecking(): void {
     this.#alarm.rest()
-    // `clear` allocates a new table, even for an empty map.
+    // Check the size first, because `clear()` allocates a new hash table even for an empty map.
     if (this.#silences.size > 0) this.#silences.clear()
   }
 
@@ -98,7 +106,10 @@ export class SilenceWatch {
     }
   }
 
-  /** How long it may take to send the largest pending request. The server answers each as soon as it has it. */
+  /**
+   * Estimates how long the largest pending request takes to upload. The largest is enough, because the server answers
+   * each request as soon as it has arrived.
+   */
   #sendingMs(): number {
     if (this.clock.now() - this.#cutAt > SLOW_LINK_MS) this.#bytesPerMs = BYTES_PER_MS
     let largest = 0
@@ -114,7 +125,10 @@ export class SilenceWatch {
   }
 }
 
-/** The commands for a node that is still connecting are not in its queue yet. The timeout of the connection covers them. */
+/**
+ * Whether a client has sent commands that have no reply yet. Commands for a node that is still connecting do not count:
+ * the connect timeout covers them.
+ */
 function owesReply({ commandQueue }: RedisClient): boolean {
   return (commandQueue?.length ?? 0) > 0
 }

@@ -1,12 +1,13 @@
 /**
- * Reads how near the server is to the end of its memory, and whether its data outlasts a crash and an eviction.
+ * Reads from `INFO` how much memory the server has left, whether it persists its data, and whether it evicts keys.
+ * `RedisBackend.readSpace()` passes this on to the diagnosis.
  */
 import type { StoreSpace } from '../../../contract/driver/space.ts'
 import type { RedisClient } from '../client.ts'
 import { evictionIn } from './eviction.ts'
 import { infoOf } from './server-check.ts'
 
-/** In a cluster, the space of the fullest master. */
+/** Returns the memory figures of the server. In a cluster, returns those of the fullest master. */
 export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefined> {
   const servers = client.nodes?.('master') ?? [client]
   const infos = await Promise.all(servers.map(infoOf))
@@ -16,12 +17,12 @@ export async function spaceOf(client: RedisClient): Promise<StoreSpace | undefin
 
 function spaceIn(info: string): StoreSpace | undefined {
   const field = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1] ?? 0)
-  // The buffers for replicas and the log do not count towards `maxmemory`.
+  // The buffers for replicas and for the append-only file do not count towards `maxmemory`.
   const usedBytes = field('used_memory') - field('mem_not_counted_for_evict')
   const { maxBytes, ...words } = field('maxmemory')
     ? { maxBytes: field('maxmemory'), limit: 'maxmemory', remedy: 'raise maxmemory' }
     : { maxBytes: field('total_system_memory'), limit: 'the memory of its host', remedy: 'add memory' }
-  // A hosted Redis often has no log, and relies on a replica instead.
+  // A replica counts as persistence too, because a hosted Redis often has one instead of an append-only file.
   const isVolatile = /^aof_enabled:0/m.test(info) && field('connected_slaves') === 0
   const persistence = isVolatile && { howToPersist: 'Set appendonly yes in Redis, or give it a replica.' }
   const eviction = evictionIn(info)?.takesMessages === false && {

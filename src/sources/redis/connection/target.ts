@@ -1,7 +1,9 @@
 /**
- * Creates our clients from the URL, the options or the client that the caller has passed.
+ * Creates the backend's own ioredis clients from the URL, the options or the client that was passed to
+ * `redisBackend()`. `Connection` asks for a new client each time it connects.
  *
- * Each is a fresh copy. So a password that the caller has changed in the options counts from the next connection on.
+ * The caller's options are read again each time, so a password that the caller has changed applies to the next
+ * connection.
  */
 import type { ClusterNode, RedisOptions } from 'ioredis'
 import type { ServerAddress } from '../../../contract/driver/driver.ts'
@@ -16,35 +18,41 @@ import requireIoredis from '../require-ioredis.cjs'
 import { clusterOptions, serverOptions, type Timeouts } from './client-options.ts'
 import { Sentinels } from './sentinels.ts'
 
-/** Creates clients for one server or cluster. Each connects at once, and ends with its connection. */
+/** A factory of clients for one server or cluster. Each client connects immediately, and never reconnects. */
 export interface Target {
-  /** The clock of all connections to this target. Only ioredis itself uses native timers. */
+  /** The clock for all timers of the connections to this target. ioredis itself still uses native timers. */
   readonly clock: Clock
   readonly isCluster: boolean
   readonly keyPrefix: string
-  /** The name of the server in error messages. */
+  /** Describes the server in error messages. */
   readonly server: string
   readonly firstAddress: ServerAddress | undefined
-  /** Only if Sentinel names the master. */
+  /** Set only if the master is found through Sentinel. */
   readonly sentinels?: Sentinels | undefined
   commands(timeouts: Timeouts): RedisClient
-  /** A client for hints. In a cluster it goes to a node of the connected client `commands`. */
+  /**
+   * Creates a client for Pub/Sub. In a cluster, it connects to one of the nodes that the connected client `commands`
+   * knows.
+   */
   subscriber(timeouts: Timeouts, commands: RedisClient): RedisClient
 }
 
-/** The clients for an address that `addressOf` has checked. */
+/** Creates the `Target` for an address that `addressOf` has validated. */
 export function targetOf(address: Address, clock: Clock = REAL_CLOCK): Target {
   if ('options' in address) return serverTarget(templateOf(address.options), clock)
   return address.client.nodes ? clusterTarget(address.client, clock) : serverTarget(() => address.client, clock)
 }
 
-/** Returns a function that makes a client which never connects. ioredis fills in its defaults. */
+/**
+ * Returns a function that creates a template: a client that never connects, but has the options with ioredis's defaults
+ * filled in.
+ */
 function templateOf(options: RedisOptions): () => RedisClient {
-  // Before 5.2.5, ioredis has no export named `Redis`.
+  // Use the default export, because ioredis before 5.2.5 has no export named `Redis`.
   const { default: Redis } = clientPackage('redis', 'ioredis', requireIoredis)
   return () => {
     try {
-      // The constructor's type does not take the `replyMapping` of its own options.
+      // The cast is needed because the constructor's type rejects the `replyMapping` of ioredis's own `RedisOptions`.
       return new Redis({ ...(options as Omit<RedisOptions, 'replyMapping'>), lazyConnect: true })
     } catch (error) {
       throw new InvalidOptionError('target', HIDDEN, `one that ioredis takes (${(error as Error).message})`)
@@ -84,7 +92,7 @@ function clusterTarget(given: RedisClient, clock: Clock): Target {
     },
     subscriber(timeouts, commands) {
       const all = commands.nodes?.() ?? []
-      // A node that has never answered may be frozen.
+      // Prefer the nodes that have already sent data, because the others may be frozen.
       const answering = all.filter(({ stream }) => stream?.bytesRead)
       const nodes = answering.length > 0 ? answering : all
       const node = nodes[Math.floor(clock.random() * nodes.length)]
@@ -94,7 +102,7 @@ function clusterTarget(given: RedisClient, clock: Clock): Target {
   }
 }
 
-/** The name of the server in error messages: only its address, because the options may have a password in them. */
+/** Describes the server for error messages. Shows only its address, because the options may contain a password. */
 function serverIn({ host, port, path, sentinels, name }: RedisOptions): string {
   if (sentinels) return `the Redis master ${describeValue(name)}`
   return `the Redis server at ${path ?? `${host}:${port}`}`
@@ -108,7 +116,8 @@ function addressOfNode(node: ClusterNode): ServerAddress | undefined {
 
 function prefixIn({ keyPrefix }: { readonly keyPrefix?: unknown }): string {
   if (keyPrefix === undefined || keyPrefix === null) return ''
-  // If empty braces come first, a cluster ignores our hash tag, and the keys of a queue go to different slots.
+  // If the first braces in a key are empty, a cluster ignores our hash tag, and spreads a queue's keys over different
+  // slots.
   if (typeof keyPrefix === 'string' && !/^[^{]*\{\}/.test(keyPrefix)) return keyPrefix
   throw new InvalidOptionError('keyPrefix', keyPrefix, 'a string without empty braces')
 }

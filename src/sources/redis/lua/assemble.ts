@@ -1,13 +1,14 @@
 /**
- * Puts Lua files together into one script. It parses them, so it changes only names, and never a string.
+ * Links the Lua files into one script, for `../source.ts`. It parses the files, so it replaces only identifiers, and
+ * never text inside a string.
  *
- * Throws for each name that the script could not use: a misspelt constant, variable or function of a module, and a command
- * that access lists do not allow. Redis would raise that error in the middle of an operation, and undo nothing.
- * For the same reason it formats each integer that a command gets: see `integer-arguments.ts`.
+ * It throws for a misspelt constant, variable or module function, and for a Redis command that the documented ACL does
+ * not allow. Redis would only raise such an error in the middle of an operation, without undoing earlier writes. For
+ * the same reason, it formats each integer argument of a command: see `integer-arguments.ts`.
  *
- * A module is a file whose functions others call by its name: `upkeep.lua` defines `Upkeep.sweep`. Lua creates each function
- * anew in each call of the script, which costs as much as a small command. So a call runs the file of a module only when it
- * uses one of its functions.
+ * A module is a file whose functions are called through its name: `upkeep.lua` defines `Upkeep.sweep`. Modules are
+ * loaded lazily, because Lua creates every function again in each script call, which costs as much as a small Redis
+ * command.
  */
 import { basename } from 'node:path'
 import luaparse, { type CallExpression, type Identifier, type Node } from 'luaparse'
@@ -19,13 +20,16 @@ export interface LuaFile {
 }
 
 export interface Parts {
-  /** The files that each call runs first. All later files see their local names. */
+  /** The files that run first in every call. Their top-level local names are visible in all other files. */
   readonly heads: readonly LuaFile[]
   readonly modules: readonly LuaFile[]
-  /** The file that each call runs last. */
+  /** The entry point, which runs last in every call. */
   readonly main: LuaFile
   readonly constants: Readonly<Record<string, unknown>>
-  /** The commands that the files may `call`, and the fewest arguments of each. The Lua has them as `COMMANDS`. */
+  /**
+   * The Redis commands that the files may `call`, each with its minimum number of arguments. Available in Lua as
+   * `COMMANDS`.
+   */
   readonly commands: Readonly<Record<string, number>>
 }
 
@@ -40,7 +44,7 @@ export function assemble({ heads, modules, main, constants, commands }: Parts): 
   const before = heads.map((file) => linker.link(file, 'head'))
   const definitions = modules.map((file) => {
     const [name, text] = [moduleNameOf(file), linker.link(file, 'module')]
-    // The table has its final size at once, because Lua is slow to grow one.
+    // Declare all fields of the module's table up front, because growing a table is slow in Lua.
     const fields = linker.functionsOf(name).map((field) => `${field} = false`)
     return `if name == '${name}' then modules.${name} = { ${fields.join(', ')} }\n${text}\nreturn modules.${name} end`
   })
@@ -58,19 +62,19 @@ end
 ${after}`
 }
 
-/** `queue-store.lua` defines `QueueStore`. */
+/** Derives a module's name from its file name: `queue-store.lua` defines `QueueStore`. */
 function moduleNameOf({ name }: LuaFile): string {
   const words = basename(name, '.lua').split('-')
   return words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')
 }
 
-/** The parser adds these fields to its nodes. */
+/** A syntax node with the fields that luaparse adds at run time. */
 type Parsed<T> = T & { readonly range: readonly [number, number]; readonly isLocal?: boolean }
 
-/** The file and the line of a node. */
+/** Returns `file:line` for a node, for error messages. */
 type Where = (node: Parsed<Node>) => string
 
-/** Replaces a range of a file. An empty range inserts the text. */
+/** A replacement for a range of a file. An empty range inserts the text. */
 interface Edit {
   readonly range: readonly [number, number]
   readonly text: string
@@ -82,7 +86,7 @@ class Linker {
   readonly commands: readonly string[]
   readonly #known = new Set(BUILT_INS)
   readonly #defined = new Set<string>()
-  /** The functions of modules that the files use, each with the location of a use. */
+  /** Each module function that is used somewhere, with a function that returns the location of one use. */
   readonly #used = new Map<string, () => string>()
 
   constructor(modules: readonly string[], constants: Readonly<Record<string, unknown>>, commands: readonly string[]) {
@@ -91,7 +95,10 @@ class Linker {
     this.commands = commands
   }
 
-  /** The text of a file with the values of its constants, and without comments, because each server would store them. */
+  /**
+   * Returns a file's text with its constants inlined and its module names resolved. Strips the comments, because every
+   * server would store them.
+   */
   link(file: LuaFile, role: 'head' | 'module' | 'main'): string {
     const { nodes, locals } = parse(file)
     const edits = nodes.flatMap((node) => (isCommand(node) ? integerArgumentsOf(node).flatMap(asInteger) : []))
@@ -101,7 +108,7 @@ class Linker {
       const { range } = node
       this.#checkUse(node, where)
       if (node.type === 'Comment') edits.push({ range, text: '' })
-      // The parser decides on `isLocal` for variables, and not for the names of fields.
+      // luaparse sets `isLocal` only on variables, so this test skips field names as well as local variables.
       if (node.type !== 'Identifier' || node.isLocal !== false || this.#known.has(node.name)) continue
       if (Object.hasOwn(this.constants, node.name)) edits.push({ range, text: literalOf(this.constants[node.name]) })
       else if (!this.modules.includes(node.name))
@@ -130,7 +137,7 @@ class Linker {
     if (used) this.#used.set(used, () => where(node))
     if (node.type !== 'CallExpression' || node.base.type !== 'Identifier' || node.base.name !== 'call') return
     const command = textOf(node.arguments[0]) ?? 'a command without a fixed name'
-    // `TIME` takes no key, and comes before the first write.
+    // `TIME` is not in the list that is checked at run time, because it takes no key and runs before the first write.
     if (command !== 'TIME' && !this.commands.includes(command))
       throw new Error(`${where(node)}: access lists do not allow ${command}`)
   }
@@ -141,7 +148,7 @@ class Linker {
   }
 }
 
-/** Whether a node calls `call` or `redis.pcall`. */
+/** Whether a node sends a Redis command, through `call` or `redis.pcall`. */
 function isCommand(node: Node): node is CallExpression {
   if (node.type !== 'CallExpression') return false
   const { base } = node
@@ -149,7 +156,7 @@ function isCommand(node: Node): node is CallExpression {
   return base.type === 'Identifier' && base.name === 'call'
 }
 
-/** Wraps an expression, so that it becomes the digits of its whole part. */
+/** Returns the edits that wrap an expression in `('%d'):format(…)`, so that it is sent as a plain integer. */
 function asInteger(node: Node): Edit[] {
   const [start, end] = (node as Parsed<Node>).range
   return [
@@ -158,7 +165,7 @@ function asInteger(node: Node): Edit[] {
   ]
 }
 
-/** All nodes of a file, and the local names at its top level. */
+/** Parses a Lua file. Returns all its syntax nodes, and its top-level local names. */
 function parse({ name, text }: LuaFile): { readonly nodes: Parsed<Node>[]; readonly locals: string[] } {
   const nodes: Parsed<Node>[] = []
   const onCreateNode = (node: Node) => nodes.push(node as Parsed<Node>)
@@ -189,7 +196,7 @@ function edited(text: string, edits: readonly Edit[]): string {
   return result + text.slice(from)
 }
 
-/** A value as Lua. `null` becomes false, because a table cannot hold nil. */
+/** Formats a value as a Lua literal. `null` becomes `false`, because a Lua table cannot hold nil. */
 function literalOf(value: unknown): string {
   if (value === undefined) return 'nil'
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? false)

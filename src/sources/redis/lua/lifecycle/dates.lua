@@ -1,22 +1,27 @@
--- Keeps the order of the messages for one `runAt`.
+-- Keeps messages that have the same `runAt` in the order in which they were enqueued. Both enqueue paths call it.
 --
--- They share one score in `:delayed`, so their arrivals decide. Each arrives a gap behind the last, which one command finds.
+-- Such messages have the same score in `:delayed`, so their arrival times decide the order. Each gets an arrival time
+-- just after that of the previous one, which one command can find.
 
 local function last_arrival_at(queue, readyAt)
   local last = call('ZRANGE', queue[DELAYED_KEY], readyAt, readyAt, 'BYSCORE', 'REV', 'LIMIT', '0', '1')[1]
   return last and unpack_struct(ARRIVAL_LAYOUT, last)
 end
 
--- Returns the delay of a new message, and its `readyAt` if it waits for that. The twin is `agreedReadyAt`.
+-- Returns the delay of a new message with a `runAt`, and also `readyAt` if the message waits for exactly that time. If
+-- the clocks of the client and the server differ too much, it keeps the client's `delayMs`. The TypeScript version is
+-- `agreedReadyAt`.
 function Dates.plan(queue, delayMs, readyAt)
   if math.abs(now + delayMs - readyAt) >= MAX_CLOCK_GAP_MS then return delayMs end
   if readyAt > now then return readyAt - now, readyAt end
-  -- Upkeep may not have come to the earlier messages for this date yet.
+  -- The time has passed, but earlier messages for it may still be in `:delayed`. Make the new message arrive after
+  -- them.
   queue[LAST_ARRIVAL] = math.max(queue[LAST_ARRIVAL], last_arrival_at(queue, readyAt) or 0)
   return 0
 end
 
--- The arrival of the next message that waits for `readyAt`. The earlier messages of this call may not be stored yet.
+-- Returns the arrival time for the next message that waits for `readyAt`. It caches the last one, because this call's
+-- earlier messages may not be stored yet.
 function Dates.next_arrival_at(queue, readyAt)
   queue.dates = queue.dates or {}
   local last = queue.dates[readyAt] or last_arrival_at(queue, readyAt)

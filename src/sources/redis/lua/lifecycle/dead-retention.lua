@@ -1,6 +1,8 @@
--- Deletes the dead letters that are past `retention.deadMs` or `retention.maxDead`. `lifecycle/dead-retention.ts` explains the rules.
+-- Deletes the dead letters that are past `retention.deadMs` or `retention.maxDead`. It runs during upkeep, and after a
+-- call has created dead letters. `sources/lifecycle/dead-retention.ts` explains the rules.
 
--- A dead letter has no notes and is in no key queue, so it can go unread.
+-- Deletes the oldest `count` dead letters without reading them. That is safe because a dead letter has no notes and is
+-- in no key queue.
 local function delete_oldest(queue, count)
   for from = 1, count, MAX_PER_OPERATION do
     local lastRank = math.min(count - from, MAX_PER_OPERATION - 1)
@@ -12,7 +14,7 @@ local function delete_oldest(queue, count)
   call('HINCRBY', queue[QUEUE_KEY], 'trimmed', count)
 end
 
--- Deletes up to `limit` dead letters that have passed `deadMs`. Returns when the next one will.
+-- Deletes up to `limit` dead letters that are older than `deadMs`. Returns when the next one expires.
 local function delete_aged(queue, deadMs, limit)
   local bytes = 0
   for deleted = 0, limit do
@@ -29,7 +31,7 @@ local function delete_aged(queue, deadMs, limit)
   return now
 end
 
--- Deletes up to `limit` dead letters. Returns when the next one is to be deleted.
+-- Deletes up to `limit` dead letters that are past their retention. Returns when the next one is due for deletion.
 function DeadRetention.trim(queue, limit)
   local retention = QueueStore.settings(queue).retention
   local surplus = retention.maxDead and math.max(0, call('ZCARD', queue[DEAD_KEY]) - retention.maxDead) or 0
@@ -38,7 +40,8 @@ function DeadRetention.trim(queue, limit)
   return retention.deadMs and delete_aged(queue, retention.deadMs, limit - surplus) or NEVER
 end
 
--- A call may delete as many more as it has made, so that no flood of dead letters outruns the upkeep.
+-- Trims the dead letters. The limit grows by the number that this call has created, so that a flood of them cannot
+-- outrun the trimming.
 function DeadRetention.trim_dead_letters(queue)
   local dueAt = DeadRetention.trim(queue, MAX_PER_OPERATION + (queue.deaths or 0))
   queue.deaths = nil

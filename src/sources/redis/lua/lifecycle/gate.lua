@@ -1,13 +1,13 @@
--- Holds ready messages back: at `maxClaimed`, at a rate, and during a cooldown. The keys of messages have gates of their
--- own, see `store/key-index.lua`.
+-- Applies the queue-wide limits on claims (the "gate"): `maxClaimed`, the rate, and a cooldown. `claiming.lua` asks it
+-- how many messages may be claimed. For the per-key limits, see `store/key-index.lua`.
 --
--- A hold says why no message can start: it has the `limit`, and the instant `endsAt`. That is `NEVER` if only a settlement,
--- a resume or another setting can end it.
+-- A hold is a table that says why no message can be claimed. It has the name of the `limit`, and the time `endsAt`.
+-- That time is `NEVER` if only a settlement, a resume or a change of the settings can end the hold.
 --
--- A `key` is that of a message here, not one of Redis.
+-- In this file, `key` means the key of a message, not a Redis key.
 
--- The gate of the queue: the end of its cooldown, the last turn in which a key had a message claimed, how many ready
--- messages stand in closed key queues, and how many key queues wait for an instant.
+-- Loads the gate's state, once for each call: when the queue's cooldown ends, the round-robin turn of the last claim,
+-- how many ready messages have a blocked key (`heldBack`), and how many keys are in `:opening`.
 function Gate.of(queue)
   if not queue.gate then
     local stored = call('HGET', queue[QUEUE_KEY], 'gate') or pack_struct(GATE_LAYOUT, 0, 0, 0, 0)
@@ -18,7 +18,7 @@ function Gate.of(queue)
   return queue.gate
 end
 
--- A queue without this flag has no limit of its own, and need not read its settings.
+-- Whether the queue has a queue-wide limit or a cooldown. If not, its settings need not be read.
 local function has_gate(queue) return bit.band(queue[FLAGS], HAS_GATE) ~= 0 end
 
 function Gate.is_needed(settings) return settings.limits.maxClaimed or settings.rate and not settings.rate.perKey end
@@ -28,17 +28,18 @@ function Gate.rate_of_queue(queue)
   return rate and not rate.perKey and rate
 end
 
--- Stands before each member that belongs to a key. The length keeps `a` apart from `ab`.
+-- Returns the prefix of all sorted-set members that belong to a key. It starts with the key's length, so that `a` does
+-- not match `ab`.
 function Gate.prefix_of(key) return pack_struct('>I4', #key) .. key end
 
--- How many messages a cooldown and a rate let start now. If none, also the hold.
+-- Returns how many claims a cooldown and a rate allow now. If that is 0, also returns the hold.
 function Gate.timed_room(queue, key, cooldownEndsAt, rate)
   if cooldownEndsAt > now then return 0, { limit = 'retryAfter', endsAt = cooldownEndsAt } end
   if not rate then return NEVER end
   return Starts.room_of(queue, key, rate)
 end
 
--- How many messages the gate of the queue lets start now. If none, also the hold.
+-- Returns how many claims the queue-wide limits allow now. If that is 0, also returns the hold.
 function Gate.room_of(queue)
   if not has_gate(queue) then return NEVER end
   local maxClaimed = QueueStore.settings(queue).limits.maxClaimed
@@ -48,14 +49,14 @@ function Gate.room_of(queue)
   return math.min(free, room), hold
 end
 
--- Why the gate of the queue is closed. nil if it is open.
+-- Returns why the queue-wide limits allow no claim now, or nil if they allow one.
 function Gate.hold_on_queue(queue)
   local _, hold = Gate.room_of(queue)
   return hold
 end
 
--- Whether messages are ready, but no consumer can claim any of them. Also returns how many are ready. If the gate of the
--- queue holds them back, makes the queue due at the end of that hold.
+-- Returns whether there are ready messages, but limits block all of them, and the number of ready messages. If a
+-- queue-wide limit is the cause, also lowers `NEXT_DUE_AT` to the time at which it ends.
 function Gate.is_held_back(queue)
   local ready = call('ZCARD', queue[READY_KEY])
   if ready == 0 then return false, ready end
@@ -64,8 +65,8 @@ function Gate.is_held_back(queue)
   return hold ~= nil or Gate.of(queue).heldBack == ready, ready
 end
 
--- Stores the gate at the end of a call. Also corrects the hint: consumers that found nothing get one when they can claim
--- a message, and none while limits hold all messages back.
+-- Stores the gate's state at the end of a call. Also corrects `MADE_READY`, so that waiting consumers are woken if they
+-- can claim a message, and not while limits block all messages.
 function Gate.save(queue)
   local gate = Gate.of(queue)
   if gate.newlyReady then UrgentKeys.admit_urgent_keys(queue) end

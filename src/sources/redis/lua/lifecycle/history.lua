@@ -1,17 +1,21 @@
--- Keeps a copy of each finished message. `lifecycle/history.ts` explains the rules.
+-- Implements the `history` setting: keeps a copy of each finished message, and lists and trims those copies.
+-- `sources/lifecycle/history.ts` explains the rules.
 --
--- The history is one hash, so that Redis deletes or evicts it as a whole. Its values are MessagePack, or plain numbers:
+-- The history is a single hash, so that Redis expires or evicts it as a whole. Its messages have sequence numbers. The
+-- values are MessagePack or plain numbers:
 --
---   range      the first number, the last number, and the end of the newest message
---   counted    with `maxBytes`: the first and the last number of the counted messages, and their size. See `lifecycle/measured-history.ts`
---   <number>   a message, as `keep_finished` packs it. It has the numbers of the previous messages of its id and of its key
+--   range      the first number, the last number, and the end time of the newest message
+--   counted    with `maxBytes`: the first and last number of the messages whose size has been counted, and their total size.
+--              See `sources/lifecycle/measured-history.ts`
+--   <number>   a message, as `keep_finished` packs it. It links to the previous messages with the same id and the same key
 --   i<id>      the number of the newest message with this id
---   k<key>     the same for a key. The messages without a key have the key ''
+--   k<key>     the number of the newest message with this key. Messages without a key use the key ''
 
--- Numbers go to commands as text, because Redis would print them as fractions, which is slow.
+-- Formats a sequence number as a hash field. A Lua number would be formatted by Redis as a float, which is slow.
 local function field_of(number) return format('%d', number) end
 
--- The count begins anew if an earlier release has deleted a counted message.
+-- Reads the range and the total size of the counted messages. Starts again from zero if an earlier release has deleted
+-- one of them.
 local function read_counted(history)
   local stored = call('HGET', history.key, 'counted')
   local first, last, bytes = 0, 0, 0
@@ -20,11 +24,12 @@ local function read_counted(history)
   return { first = first, last = last, bytes = bytes }
 end
 
--- The limits and the range of a queue's history. A call reads them once, and `History.save` stores the range at its end.
+-- Loads the limits and the range of a queue's history, once for each call. `History.save` stores the range at the end
+-- of the call.
 local function history_of(queue)
   if queue.history then return queue.history end
   local history = cjson.decode(queue[HISTORY])
-  -- Not by `QueueStore.key_for`, because a plain ack would load that large module only for this.
+  -- Avoid `QueueStore.key_for`, because a fast ack would have to load that large module only for this.
   history.key, history.first, history.last = sub(queue[QUEUE_KEY], 1, -6) .. 'history', 1, 0
   local range = call('HGET', history.key, 'range')
   if range then history.first, history.last, history.lastEndedAt = cmsgpack.unpack(range) end
@@ -46,7 +51,8 @@ local function is_kept(history, number, endedAt)
   return number > history.last - history.maxMessages and endedAt > now - history.keepMs
 end
 
--- Deletes the oldest message if it is past the setting, or in any case. Returns its size, or nil.
+-- Deletes the oldest message if it is past `keepMs` or `maxMessages`, or if `isForced` is set. Returns its size, or nil
+-- if it deleted nothing.
 local function delete_oldest(history, isForced)
   local field = field_of(history.first)
   local entry = call('HGET', history.key, field)
@@ -65,7 +71,8 @@ local function delete_oldest(history, isForced)
   return #entry
 end
 
--- Counts a message next to the counted ones. Returns its size. An access list need not allow `HSTRLEN`.
+-- Adds the size of the message `number`, which must be adjacent to the counted range, to the total. Returns that size.
+-- It reads the whole entry, because the ACL may not allow `HSTRLEN`.
 local function count(history, number, size)
   local counted = history.counted
   size = size or #(call('HGET', history.key, field_of(number)) or '')
@@ -74,7 +81,8 @@ local function count(history, number, size)
   return size
 end
 
--- Counts or deletes one message, if `maxBytes` needs that. Returns its size, or nil. The newest message always stays.
+-- Does one step towards `maxBytes`: counts the size of one message, or deletes the oldest. Returns that message's size,
+-- or nil if nothing is left to do. Never deletes the newest message.
 local function trim_one(history)
   local counted = history.counted
   if not counted then return nil end
@@ -83,7 +91,8 @@ local function trim_one(history)
   return counted.first > history.first and count(history, counted.first - 1) or nil
 end
 
--- `record` is false if the server has evicted the message. `detail` is the result or the reason.
+-- Adds a finished message to the history. `record` is false if the server has evicted the message. `detail` is its
+-- result or failure reason.
 function History.keep_finished(queue, id, record, kind, claim, detail)
   if not record or string.byte(record) ~= LIVE or bit.band(queue[FLAGS], IS_EPHEMERAL) ~= 0 then return end
   local history, key = history_of(queue), KeyIndex.key_in(record)
@@ -95,11 +104,12 @@ function History.keep_finished(queue, id, record, kind, claim, detail)
   if history.last - history.first >= history.maxMessages then delete_oldest(history) end
   if not history.counted then return end
   if history.counted.last == history.last - 1 then count(history, history.last, #entry) end
-  -- If one deletion is not enough, the end of the call does the others.
+  -- If one step was not enough, let `Upkeep.tidy` do the rest at the end of the call.
   if trim_one(history) and trim_one(history) then queue[TIDY_AT] = now end
 end
 
--- Deletes messages that are past the setting, as many as one operation may move and read.
+-- Deletes the messages that are past the history's limits, up to `MAX_PER_OPERATION` messages or `MAX_PAGE_BYTES` at a
+-- time.
 function History.trim_history(queue)
   local history, bytes = queue[HISTORY] and history_of(queue), 0
   if not history or history.last == 0 then return {} end
@@ -117,10 +127,10 @@ function History.trim_history(queue)
   return { hasMore = true }
 end
 
--- Ignores a refusal, because an access list need not allow the key to a user without a history.
+-- Deletes a queue's history. Ignores errors, because the ACL of a user who keeps no history may deny this key.
 function History.delete(prefix) redis.pcall('UNLINK', prefix .. ':history') end
 
--- Applies the JSON text of a changed setting.
+-- Applies a changed `history` setting, given as a JSON string.
 function History.change_limits(queue, text)
   History.trim_history(queue)
   if queue.history then History.save(queue) end
@@ -128,7 +138,8 @@ function History.change_limits(queue, text)
   if queue[HISTORY] then history_of(queue).isChanged = true else History.delete(QueueStore.prefix_of(queue)) end
 end
 
--- Returns the item for an entry, and the number of the next entry of the listing. Returns nil if the entry does not fit.
+-- Decodes a history entry. Returns the listing's item, and the number of the next entry to read. Returns nil if the
+-- entry does not match `filter`.
 local function item_of(entry, number, filter)
   local endedAt, id, key, previousOfId, previousOfKey, kind, claimedAt, consumer, detail, record = cmsgpack.unpack(entry)
   if (filter.id or id) ~= id or (filter.key or key) ~= key then return nil end
@@ -152,7 +163,8 @@ local function item_of(entry, number, filter)
   return item, number - 1
 end
 
--- `args` has a `limit`, and may have the number `from` and one of `id` and `key`.
+-- Lists finished messages, newest first. `args` has a `limit`, and optionally the first number (`from`) and either `id`
+-- or `key`.
 function History.list_finished(queue, args)
   if not queue[HISTORY] then return { items = {}, total = 0 } end
   History.trim_history(queue)

@@ -1,16 +1,17 @@
--- Stores the limits of single keys. `KeyIndex.hold_on` applies them.
+-- Stores the concurrency and rate limits that are set for individual keys. `KeyIndex.hold_on` enforces them.
 --
---   :limits    the limits of each key, as JSON
---   :limited   those keys in order, for the listing
+--   :limits    a hash with the limits of each key, as JSON
+--   :limited   a sorted set of the same keys, for listing them in order
 --
--- Both count only while the queue has the field `hasKeyLimits`. No other queue reads them.
+-- Both are valid only while `:queue` has the field `hasKeyLimits`, so a queue without key limits never reads them.
 
 local function json_of(queue, key)
   local hash = KeyIndex.of(queue).limits
   return hash and call('HGET', hash, key) or false
 end
 
--- The concurrency and the rate that hold for a key, and whether that concurrency is its own. Reads each key once in a call.
+-- Returns the concurrency and the rate that apply to a key, and whether the concurrency is the key's own. Caches each
+-- key's limits for the call.
 function KeyLimits.of(queue, key)
   local index = queue.keyIndex
   if index.concurrency == NEVER and not index.rate then return NEVER end
@@ -21,7 +22,7 @@ function KeyLimits.of(queue, key)
   return concurrency or index.concurrency, rate or index.rate, concurrency and true
 end
 
--- For each record of a claimed message, its `Claim.keyConcurrency`, or false.
+-- Returns `Claim.keyConcurrency` for each claimed record: the key's own concurrency limit, or false.
 function KeyLimits.of_claims(queue, records)
   local numbers = {}
   for i, record in ipairs(records) do
@@ -36,7 +37,8 @@ function KeyLimits.set_key_limits(queue, args)
   local refusal = Access.check_key(hash) or Access.check_key(sorted) or Access.check_types(QueueStore.prefix_of(queue), KEY_LIMIT_SUFFIXES)
   if refusal then return nil, refusal end
   Transient.end_idle(queue)
-  -- An earlier release leaves both keys when it removes the queue.
+  -- When the first limit is set, delete any stale data: an earlier release leaves both Redis keys behind when it
+  -- removes the queue.
   if call('HSET', queue[QUEUE_KEY], 'hasKeyLimits', 1) == 1 then call('UNLINK', hash, sorted) end
   if args.json then
     call('HSET', hash, args.key, args.json)

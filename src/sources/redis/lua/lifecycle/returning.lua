@@ -1,6 +1,7 @@
--- Takes dead letters back as new messages. `lifecycle/returning.ts` explains the rules.
+-- The `take_back` operation: enqueues dead letters into this queue again, as new messages.
+-- `sources/lifecycle/returning.ts` explains the rules.
 --
--- Each local function returns the state of one letter, or nil and the refusal.
+-- Each local function returns the result for one dead letter, or nil and a refusal.
 
 local function store(queue, message)
   local statuses, refusal = Enqueueing.enqueue(queue, { batch = { message }, dropsNone = true })
@@ -38,7 +39,8 @@ local function take_with_receipt(queue, returning)
   return state
 end
 
--- `args.keysAt` is the index of the first key of the queue that has the letters, if the call can reach that queue.
+-- `args.keysAt` is the index in `KEYS` of the queue that holds the dead letters. It is nil if this call cannot access
+-- that queue.
 function Returning.take_back(queue, args)
   local from, unusable
   if args.keysAt then from, unusable = Settling.open_target(args.keysAt) end

@@ -1,8 +1,9 @@
--- Keeps each key within `perKey.maxLength`. `lifecycle/room.ts` explains the rules; the limits of the whole queue are in
--- `enqueueing.lua`.
+-- Enforces `perKey.maxLength`, the limit on the messages of one key, for `enqueueing.lua`, which enforces the
+-- queue-wide limits. `sources/lifecycle/room.ts` explains the rules.
 --
--- A key queue does not count the delayed messages that wait for their first try. `:untried` has them, by key and arrival. An
--- earlier release leaves their entries behind. So a key that seems full checks its entries against `:delayed` first.
+-- A key queue does not count delayed messages that were never delivered. The sorted set `:untried` holds those, by key
+-- and arrival. An earlier release leaves stale entries there, so a key that seems full first checks its entries against
+-- `:delayed`.
 
 local function untried_key(queue) return QueueStore.key_for(queue, 'untried') end
 
@@ -11,7 +12,7 @@ local function range_of(key)
   return '[' .. prefix, '(' .. prefix .. '\255\255\255', #prefix
 end
 
--- Notes that a message has left `:delayed`, or has entered it, before its first try.
+-- Updates `:untried` for a message that was never delivered, and has left or entered `:delayed`.
 function Room.move_untried(queue, message, from, to)
   local key = Message.key_of(message)
   if key == NO_KEY then return end
@@ -20,7 +21,7 @@ function Room.move_untried(queue, message, from, to)
   if to == DELAYED_KEY then call('ZADD', untried_key(queue), 0, prefix .. Message.member_of(message)) end
 end
 
--- Makes `:untried` anew for a queue that has just got its limit, or only deletes it.
+-- Rebuilds `:untried` after `perKey.maxLength` was set, or deletes it after the limit was removed.
 function Room.recount(queue)
   call('UNLINK', untried_key(queue))
   for _, member in ipairs(QueueStore.max_key_length(queue) and call('ZRANGE', queue[DELAYED_KEY], 0, -1) or {}) do
@@ -29,7 +30,8 @@ function Room.recount(queue)
   end
 end
 
--- Deletes stale entries of a key, page by page, until a page has none. Those whose delay has ended come first.
+-- Deletes a key's stale entries from `:untried`, page by page, until a page has none. Entries whose delay has ended
+-- sort first.
 local function forget_stale(queue, key)
   local from, to, prefixSize = range_of(key)
   repeat
@@ -43,7 +45,8 @@ local function forget_stale(queue, key)
   until not stale[1]
 end
 
--- The length of a key. Up to `harmless`, it may include stale entries.
+-- Returns the number of a key's messages. A result of at most `harmless` may include stale entries, because they are
+-- checked only above it.
 local function length_of(queue, key, harmless)
   local from, to = range_of(key)
   local counted = KeyQueues.length_of(queue, key)
@@ -57,7 +60,7 @@ function Room.length_of_key(queue, args) return { length = length_of(queue, args
 
 local function is_newer(one, other) return one.arrivedAt > other.arrivedAt end
 
--- Reads the next entries of one rank of a key into `rank.page`, the oldest last.
+-- Reads the next ready messages of one rank of a key into `rank.page`, sorted with the oldest last.
 local function read_page(index, rank, prefixSize)
   for i, entry in ipairs(call('ZRANGEBYLEX', index.keyed, rank.from, rank.to, 'LIMIT', 0, rank.pageSize)) do
     local member = sub(entry, prefixSize + 3 + index.placeSize)
@@ -66,7 +69,7 @@ local function read_page(index, rank, prefixSize)
   table.sort(rank.page, is_newer)
 end
 
--- Each rank among the ready messages of a key, with its range in `:keyed`.
+-- Returns the range in `:keyed` of each rank (priority level) among a key's ready messages.
 local function ranks_of(index, key)
   local ranks, from, to, prefixSize = {}, range_of(key)
   while true do
@@ -78,7 +81,7 @@ local function ranks_of(index, key)
   end
 end
 
--- Returns a function that returns the ready messages of a key one by one, the oldest first. The twin is `oldestAmong`.
+-- Returns an iterator over a key's ready messages, oldest first. The TypeScript version is `oldestAmong`.
 local function oldest_first(queue, key)
   local index = KeyIndex.of(queue)
   local ranks, prefixSize = ranks_of(index, key)
@@ -98,7 +101,7 @@ local function oldest_first(queue, key)
   end
 end
 
--- The parts of a charge that belong to each key, in the order of the batch.
+-- Splits a charge (the length and bytes that a batch adds) by key, in the order of the batch.
 local function shares_of(charge)
   local shares, byKey = {}, {}
   for _, message in ipairs(charge.coming) do
@@ -114,9 +117,10 @@ local function shares_of(charge)
   return shares
 end
 
--- Returns the messages that must leave for a charge, and the refusal if it does not fit. Moves no message.
+-- Returns the messages that must be dropped so that a charge fits, and a refusal if it cannot fit. Moves no message.
 --
--- `leavingId` is a claim that has left the sets and the size of the queue, but still counts in its key queue.
+-- `leavingId` is a claimed message that was already removed from `:claimed` and from the queue's size, but still counts
+-- in its key queue.
 function Room.plan_room_of_keys(queue, charge, leavingId)
   local limits, max, shares = QueueStore.settings(queue).limits, QueueStore.max_key_length(queue), shares_of(charge)
   local dropped, net, leavingKey = {}, { length = charge.length, bytes = charge.bytes }, nil

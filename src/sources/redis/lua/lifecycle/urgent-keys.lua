@@ -1,6 +1,8 @@
--- Lets a key with an urgent message join the present round. `lifecycle/urgent-keys.ts` explains the rule.
+-- In a queue with `ageing`, lets a key with a new urgent message join the current round-robin round instead of waiting
+-- for the next. `Gate.save` runs it at the end of a call. `sources/lifecycle/urgent-keys.ts` explains the rule.
 
--- Notes that a message has entered a key queue of a queue with `ageing`. The end of the call applies the rule.
+-- Records that a message has become ready in a key queue, so that `admit_urgent_keys` considers it at the end of the
+-- call.
 function UrgentKeys.note(queue, key, entry)
   local gate = Gate.of(queue)
   gate.newlyReady = gate.newlyReady or {}
@@ -15,7 +17,8 @@ local function join_round(queue, key, entry)
   return true
 end
 
--- Lets the first key of the round behind this place go first. Only the rank of a probe finds a member within one score.
+-- Moves the round's first key that sorts after `place` ahead of the keys that have joined, so that it cannot starve.
+-- Finding it needs a temporary probe member, because Redis cannot search by member within one score.
 local function advance_first_behind(queue, place)
   local index, turn, probe = queue.keyIndex, queue.gate.turn, pack_struct('>d', place) .. '\255'
   call('ZADD', index.open, turn, probe)
@@ -27,7 +30,7 @@ end
 
 function UrgentKeys.admit_urgent_keys(queue)
   local gate, index = queue.gate, KeyIndex.of(queue)
-  -- The ageing rank is 0 here, so the score in `:open` is the turn.
+  -- Messages that age have rank 0, so their score in `:open` equals the turn.
   local last = index.placeSize > 0 and call('ZRANGE', index.open, gate.turn, gate.turn, 'BYSCORE', 'REV', 'LIMIT', '0', '1')[1]
   if not last then return end
   local lastPlace, arrivedAt = unpack_struct('>d', last), math.max(now, math.floor(queue[LAST_ARRIVAL]))
@@ -42,7 +45,7 @@ function UrgentKeys.admit_urgent_keys(queue)
   if joinedPlace then advance_first_behind(queue, joinedPlace) end
 end
 
--- Whether other keys have their turn in the present round, while this open key queue waits for the next.
+-- Whether this open key must wait for the next round-robin round, while other keys are still served in the current one.
 function UrgentKeys.waits_for_next_round(queue, key)
   local keyQueue = KeyIndex.read(queue, { key })[1]
   if keyQueue.front == '' or keyQueue.turn <= Gate.of(queue).turn then return false end

@@ -1,18 +1,20 @@
--- Finds out before the first write whether the server would refuse a later command, which would leave an operation half done.
+-- Checks the user's ACL and the types of the Redis keys before the first write. A command that failed later would leave
+-- an operation half done.
 --
--- The checks cost as much as several operations. So the client asks for them in its first call, and again after each failure.
--- Redis 6.2 cannot tell a script what its user may do. There only the types are checked.
+-- The checks cost as much as several operations, so the client requests them only in its first call, and again after
+-- each failure. Redis 6.2 cannot tell a script what its user may do, so there only the types are checked.
 
 local function is_allowed(command, argumentCount, key)
   if not redis.acl_check_cmd then return true end
   local args = { key }
   for i = 2, argumentCount do args[i] = '0' end
-  -- The check raises an error for a command that the server has renamed or disabled.
+  -- Use `pcall`, because `acl_check_cmd` raises an error for a command that the server has renamed or disabled.
   local isKnown, isAllowed = pcall(redis.acl_check_cmd, command, unpack(args))
   return isKnown and isAllowed
 end
 
--- The refusal if the user may not read and write a key. Redis itself checks only the keys that a call declares.
+-- Returns a refusal if the user may not read and write a Redis key. Before a script starts, Redis checks only the keys
+-- in `KEYS`.
 function Access.check_key(key)
   if not is_allowed('LPOP', 1, key) then return { kind = 'forbidden', what = 'the key ' .. key } end
 end
@@ -26,13 +28,14 @@ local function check_commands(queue)
   if missing[1] then return { kind = 'forbidden', what = table.concat(missing, ' ') } end
 end
 
--- The refusal if a key holds a value of another type. An access list need not allow `TYPE`, so this counts the members.
+-- Returns a refusal if a Redis key has the wrong type. It tests that by reading the key's length, because the ACL may
+-- not allow `TYPE`.
 local function check_type(key, suffix)
   local reply = redis.pcall(LENGTH_COMMANDS[suffix] or 'ZCARD', key)
   if type(reply) ~= 'number' then return { kind = 'unusable', key = key, reason = reply.err } end
 end
 
--- The refusal if a key of the queue with this prefix has the wrong type.
+-- Returns a refusal if any Redis key of the queue with this prefix has the wrong type.
 function Access.check_types(prefix, suffixes)
   for _, suffix in ipairs(suffixes or KEY_SUFFIXES) do
     local refusal = check_type(prefix .. ':' .. suffix, suffix)
@@ -62,8 +65,8 @@ local function check_topic(queue, topic)
   return refusal
 end
 
--- The refusal if the user lacks a command or a key, or if a key has the wrong type. `topic` is the key prefix of the
--- queue's topic, or empty.
+-- Runs all checks. Returns a refusal if the user may not use a command or a Redis key, or if a key has the wrong type.
+-- `topic` is the key prefix of the queue's topic, or ''.
 function Access.verify(queue, topic)
   local prefix = QueueStore.prefix_of(queue)
   return check_commands(queue) or check_undeclared_keys(prefix) or Access.check_types(prefix) or

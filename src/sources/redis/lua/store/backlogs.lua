@@ -1,23 +1,25 @@
--- Finds the keys with the largest backlogs. `:backlogs` has each key with more than one ready message, and that number as a
--- negative score. `KeyIndex.change` writes it.
+-- Finds the keys with the most ready messages, for `stats()`. The sorted set `:backlogs` has each key with more than
+-- one ready message, with the negated count as its score. `KeyIndex.change` maintains it.
 --
--- An earlier release does not write this set. So the key queues have the last word, and each reading corrects some scores.
+-- An earlier release does not update this set. So the records in `:lines` are authoritative, and each read corrects
+-- some scores.
 
 local function backlogs_key(queue) return QueueStore.key_for(queue, 'backlogs') end
 
 local function backlog_of(key, ready) return key ~= NO_KEY and ready > 1 and ready or 0 end
 
--- Compares the score of a key with the record of its key queue. Returns whether it has corrected the score.
+-- Corrects a key's score if it differs from the count in its record. Returns whether it was wrong.
 local function correct(queue, key, score, record)
   local ready = record and KeyQueues.ready_in(record) or 0
   if -tonumber(score or 0) == backlog_of(key, ready) then return false end
-  -- After a delete, a full server takes every write.
+  -- Delete first, because a full server accepts all of a script's writes after a delete.
   call('ZREM', backlogs_key(queue), key)
   if backlog_of(key, ready) > 0 then call('ZADD', backlogs_key(queue), -ready, key) end
   return true
 end
 
--- Finds the scores that are missing or too low, among some key queues from a cursor on. Returns whether it has read the last one.
+-- Corrects the scores of one `HSCAN` page of key queues, which finds scores that are missing or too low. Returns
+-- whether it was the last page.
 local function correct_from(queue, lines, cursor)
   local scan, keys = call('HSCAN', lines, format('%d', cursor), 'COUNT', CHECKED_BACKLOGS), {}
   local fields = scan[2]
@@ -28,10 +30,11 @@ local function correct_from(queue, lines, cursor)
   return scan[1] == '0'
 end
 
--- The keys with the most ready messages. Each has its true number, even if the passes end before all scores are right.
+-- Returns the keys with the most ready messages. Each returned count is exact, even if the loop stops before all scores
+-- are corrected.
 function Backlogs.largest_keys(queue)
   local lines, largest = QueueStore.key_for(queue, 'lines'), nil
-  -- The clock chooses where to begin, because a stored cursor would make each reading a write.
+  -- Derive the scan's starting point from the clock, because storing a cursor would turn every read into a write.
   if call('HLEN', lines) < CHECKED_BACKLOGS or correct_from(queue, lines, nowMicros % 2 ^ 30) then correct_from(queue, lines, 0) end
   for _ = 1, MAX_PER_OPERATION / MAX_LARGEST_KEYS do
     local first = call('ZRANGE', backlogs_key(queue), 0, MAX_LARGEST_KEYS - 1, 'WITHSCORES')

@@ -1,7 +1,9 @@
--- Checks the format of a queue, and applies the additions to it. `docs/formats.md` says what an addition may do.
+-- Checks that this script can read a queue's stored format, and applies the additions: small one-time migrations that
+-- do not change the format's version. `docs/formats.md` says what an addition may do.
 
--- A release before 0.18.0 has kept neither `:failed` nor `:deferred`, and the fields of its sessions lack the second dot.
--- The next listing builds these indexes again.
+-- Invalidates the indexes `:failed` and `:deferred`, which releases before 0.18.0 do not maintain. The next listing
+-- rebuilds them. `:failed` is invalidated only if such a release has used the queue, which shows in a session field
+-- without the second dot.
 local function void_old_indexes(queue)
   if call('HGET', queue[QUEUE_KEY], 'hasDeferred') then KeyListing.forget_index(queue) end
   local cursor, fields = '0', nil
@@ -11,25 +13,26 @@ local function void_old_indexes(queue)
   until cursor == '0'
 end
 
--- Each addition is a function of the queue. Append only: a queue stores how many of them it has.
+-- The additions, each a function of the queue. Only append to this list, because a queue stores how many of them have
+-- been applied.
 local ADDITIONS = { void_old_indexes }
 
--- Format 1 had other keys. Its hash `:q` says 1 until an upgrade begins. A client passes that key last, until it has opened
--- the queue.
+-- Whether the queue is still stored in format 1, which used other Redis keys. Its hash `:q` has `format` 1 until an
+-- upgrade begins. The client passes that key last in `KEYS`, until it has opened the queue.
 function Format.has_old_format(queue)
   local key = QueueStore.key_for(queue, 'q')
   return KEYS[#KEYS] == key and call('HGET', key, 'format') == '1'
 end
 
--- The refusal if this script cannot use the queue. A queue of version 0 has no settings yet. During an upgrade it has
--- version 1.
+-- Returns a refusal if this script cannot use the queue's format. Version 0 means that the queue has no settings yet.
+-- During an upgrade, the version is 1.
 function Format.check(queue)
   local version = queue[VERSION] == 0 and Format.has_old_format(queue) and 1 or queue[VERSION]
   if version == FORMAT or version == KEY_AGEING_FORMAT or version == 0 then return nil end
   return { kind = 'format', version = version, key = queue[QUEUE_KEY] }
 end
 
--- Gives a queue the oldest format that can hold its settings.
+-- Sets the queue's version to the oldest format that supports its settings.
 function Format.update(queue)
   queue[VERSION] = QueueStore.has(queue, HAS_AGEING) and QueueStore.has(queue, HAS_KEY_QUEUES) and KEY_AGEING_FORMAT or FORMAT
 end

@@ -1,8 +1,9 @@
--- The notes of a message, which few messages have. They stand apart from its record, because a claim writes no record.
+-- Stores optional facts about a message (its notes) in the hash `:notes`. They are separate from the message's record,
+-- so that a claimed message's record need not be rewritten.
 --
---   progress      the name of a claim, and the last progress of that claim
---   isCancelled   a caller has requested its cancel
---   isWatched     a caller waits for its outcome
+--   progress      the name of a claim, and the last progress that this claim has reported
+--   isCancelled   a caller has asked to cancel the message
+--   isWatched     a caller is waiting for the message's outcome
 
 function Notes.read(queue, id)
   local packed = QueueStore.has(queue, HAS_NOTES) and call('HGET', queue[NOTES_KEY], id)
@@ -16,8 +17,8 @@ function Notes.write(queue, id, name, value)
   QueueStore.set_flag(queue, HAS_NOTES, true)
 end
 
--- Deletes the notes of a message that has ended. Callers that wait for its outcome get a hint. A cancel frees the id, also
--- of a message that `isDone`.
+-- Deletes the notes of a message that has ended, and wakes the callers that wait for its outcome. If the message was
+-- acked (`isDone`) despite a cancel, records that in `:moves`, because a cancel makes the id reusable.
 function Notes.forget(queue, id, isDone)
   if not QueueStore.has(queue, HAS_NOTES) then return end
   local notes = Notes.read(queue, id)

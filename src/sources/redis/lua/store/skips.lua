@@ -1,8 +1,11 @@
--- Lets a claim step over the key queues of `ClaimRequest.skipKeys`. They stay in `:open`, and so keep their turns.
+-- Implements `ClaimRequest.skipKeys`, with which a consumer excludes some keys from a claim, for
+-- `lifecycle/claiming.lua`. The skipped key queues stay in `:open`, so they keep their round-robin position.
 
--- The state of one claim. Its `next_round` replaces that of `turns.lua`, and sets `isBlocking` when only skipped keys are open.
+-- Creates the state for one claim. Its `next_round` replaces the function in `turns.lua`, and sets `isBlocking` if only
+-- skipped keys have claimable messages.
 function Skips.of(skipKeys)
-  -- A claim only moves key queues back. So the `passed` ones at the front stay there, and the next round begins behind them.
+  -- `passed` counts the skipped keys at the front of `:open`. A claim only moves key queues backwards, so those keys
+  -- stay at the front, and the next round can start after them.
   local skips, isSkipped, passed = {}, {}, 0
   for _, key in ipairs(skipKeys) do isSkipped[key] = true end
   skips.next_round = function(queue, max)
@@ -20,8 +23,8 @@ function Skips.of(skipKeys)
   return skips
 end
 
--- A claim has left ready messages behind, and its consumer waits. On the list of waiters, those messages would wake it again and
--- again. Any other waiter may have room for them, so all claim once more.
+-- Called when a consumer has skipped ready messages and now waits. It does not join the list of waiters, because those
+-- messages would wake it again and again. If other consumers wait too, they may accept the messages, so all are woken.
 function Skips.wait(queue)
   if queue[WAITING] == NOBODY then queue[WAITING] = SKIPPING
   elseif queue[WAITING] ~= SKIPPING then queue[WAKES_ALL] = true end

@@ -1,17 +1,21 @@
--- The arguments and replies of all operations but the fast ones. `calls/requests.ts` and `calls/replies.ts` are the other end.
+-- Reads the arguments and encodes the replies of all operations except the fast ones. `calls/requests.ts` and
+-- `calls/replies.ts` are the client's side.
 --
--- The arguments are one JSON object. JSON cannot hold bytes, so those follow it as attachments, and the object has their
--- numbers. A reply is a table with names. Redis would drop the names, so they travel in a list: name, value, name, value.
+-- An operation's arguments are one JSON object. JSON cannot hold binary data, so that follows as separate arguments
+-- (attachments), which the object refers to by index. A reply is a Lua table with named fields. Redis would drop those
+-- fields, so they are flattened to a list: name, value, name, value.
 
 local argumentsAt
 
--- Sets the index of the present operation's first argument. Its attachments count from there.
+-- Remembers where the current operation's arguments start in `ARGV`. The indexes of its attachments are relative to
+-- that position.
 function Wire.begin_operation(at) argumentsAt = at end
 
--- The bytes of an attachment of the present operation, or nil without a number.
+-- Returns the current operation's attachment with this index, or nil if `number` is nil.
 function Wire.attachment(number) return number and ARGV[argumentsAt + number] end
 
--- Turns the names of a reply into lists, at any depth. Leaves out the names whose value is false. Redis turns true into 1.
+-- Flattens the named fields of a reply to lists, at any depth. Omits the fields that are false. Redis converts true to
+-- 1.
 function Wire.encode(value)
   if type(value) ~= 'table' then return value end
   if value[1] ~= nil then
@@ -27,15 +31,16 @@ function Wire.encode(value)
   return list
 end
 
--- The reply for a refusal: a table with a `kind`. `calls/refusals.ts` has the error for each kind.
+-- Builds the reply that reports a failure. `refusal` is a table with a `kind`, which `calls/refusals.ts` converts to an
+-- error.
 function Wire.refuse(refusal) return Wire.encode({ refusal = refusal }) end
 
--- The reply for an error that Lua or a command has raised. Some servers raise a table.
+-- Builds the reply for an error that Lua or a Redis command has raised. Some servers raise a table instead of a string.
 function Wire.fail(raised)
   return Wire.refuse({ kind = 'failed', reason = tostring(type(raised) == 'table' and raised.err or raised) })
 end
 
--- Tells the client a fact about the whole call.
+-- Sets a flag about the whole call, such as `isHintRefused`, which `run.lua` appends to the reply.
 function Wire.remark(name)
   ownQueue.remarks = ownQueue.remarks or {}
   ownQueue.remarks[name] = true

@@ -1,12 +1,16 @@
 /**
- * The verb `findHeads` in SQL. The shared lifecycle would fetch each row that it searches.
+ * Implements the driver's `findHeads()`, which finds the workflow runs that are missing from their index, as one SQL
+ * query. The shared implementation in `sources/lifecycle` would load every row that it searches into the process.
  */
 import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.ts'
 import { startOf } from '../lifecycle/administration.ts'
 import type { Database } from './connection/database.ts'
 import { fromText, toText } from './working-set/rows.ts'
 
-/** The columns of `positionIn`, and a condition that lets the search use an index. */
+/**
+ * For each state, the columns that order its messages (as in `positionIn`), and a condition that lets the query use a
+ * partial index.
+ */
 export const LISTS = {
   ready: { columns: ['rank', 'place', 'arrival'], condition: 'true' },
   delayed: { columns: ['due_at', 'arrival'], condition: 'due_at IS NOT NULL' },
@@ -31,7 +35,7 @@ export async function findHeads(
     start && `(${columns}) > (${columns.map((_, at) => bind(start[at]))})`,
     state === 'delayed' && search.dueBefore !== undefined && `due_at < ${bind(search.dueBefore)}`,
   ]
-  // The page has one row too many, which shows that another page follows.
+  // The query reads one extra row, to find out whether another page follows.
   const statement = `WITH page AS (
       SELECT id, key, concat_ws(':', ${columns}) AS cursor, row_number() OVER (ORDER BY ${columns}) AS n FROM (
         SELECT id, key, ${columns} FROM ${schema}.messages WHERE ${conditions.filter(Boolean).join(' AND ')}

@@ -1,5 +1,6 @@
 /**
- * Lists the limits of single keys. `millrace copy` uses this list, so it is a read-only statement, as those of `copying.ts` are.
+ * Implements the driver's `listKeyLimits()`, which lists the limits of individual keys. It is a read-only query, like
+ * those in `copying.ts`, because `millrace copy` calls it too, and must not change its source.
  */
 import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
 import { pageOfKeyLimits } from '../lifecycle/key-limits.ts'

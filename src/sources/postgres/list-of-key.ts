@@ -1,5 +1,7 @@
 /**
- * The verb `listOfKey`. A plain statement finds the ids, so it also works in a schema that lacks the index of delayed messages.
+ * Implements the driver's `listOfKey()`, which lists the ready or delayed messages of one key. A plain SQL query finds
+ * the ids, and a normal operation then reads the messages. It uses no function of the schema, so it also works in an
+ * older schema without the index of delayed messages.
  */
 import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.ts'
 import { cutPage, startOf, storedMessage } from '../lifecycle/administration.ts'
@@ -15,7 +17,7 @@ export interface Search {
 }
 
 interface Found {
-  /** Each id with its position. One more than the limit shows that another page follows. */
+  /** The id and the sort position of each message. One row more than the limit means that another page follows. */
   readonly rows: readonly (readonly [id: string, ...position: number[]])[]
   readonly total: number | null
 }
@@ -25,7 +27,10 @@ const INDEXES = {
   delayed: { rows: IS_DELAYED_WITH_KEY, key: 'key', position: ['due_at', 'arrival'] },
 }
 
-/** Resolves to `undefined` for ready messages if the keys take no turns. */
+/**
+ * Finds the ids for one page. Resolves to `undefined` for ready messages if the queue does not index them by key (it
+ * has neither `perKey` nor a per-key rate).
+ */
 export async function findOfKey(
   database: Database,
   queue: string,
@@ -34,7 +39,8 @@ export async function findOfKey(
   const { schema, target } = database
   const { rows, key: column, position } = INDEXES[state]
   const start = startOf(state, page)
-  // With `=`, the planner could walk the index of the whole state, and filter it.
+  // Match the key with a range instead of `=`. With `=`, the planner could scan the index of the whole state, and
+  // filter it.
   const from = (after: readonly string[]): string => `FROM ${schema}.messages
     WHERE queue = $1 AND ${rows} AND (${column}, ${position}) > ($2, ${after}) AND ${column} <= $2 ORDER BY ${column}, ${position}`
   const first = position.map(() => '-2')
@@ -47,7 +53,7 @@ export async function findOfKey(
   return found === undefined ? undefined : JSON.parse(found)
 }
 
-/** Reads the messages that were found. Leaves out those that have moved since the search. */
+/** Reads the messages that `findOfKey` has found. Omits those that have changed their state since then. */
 export function readOfKey(queue: QueueStore, { rows }: Found, { key, state, page }: Search): Paged<StoredMessage> {
   const read = rows.slice(0, page.limit).flatMap(([id]) => queue.read(fromText(id)) ?? [])
   const messages = read.filter((message) => message.state === state && message.key === key)

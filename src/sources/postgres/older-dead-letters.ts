@@ -1,7 +1,8 @@
 /**
- * The later pages of the verb `newestDeadLetters`, and those of one key. The functions of the schema read only the first page.
+ * Implements the driver's `newestDeadLetters()` for the pages after the first, and for listings of one key. The
+ * schema's functions can read only the first page.
  *
- * A plain statement finds the ids, so a listing needs no migration.
+ * A plain SQL query finds the ids, so this listing needs no migration of the schema.
  */
 import type { DeadPage, Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
 import { pageOfDeadLetters } from '../lifecycle/administration.ts'
@@ -13,7 +14,10 @@ import { fromText, toText } from './working-set/rows.ts'
 
 type Death = readonly [id: string, number: number]
 
-/** Finds the deaths of a page, newest first. One death more than `limit` shows that another page follows. */
+/**
+ * Finds the id and the sequence number of each dead letter of a page, newest first. One result more than `limit` means
+ * that another page follows.
+ */
 export async function findDeaths(database: Database, queue: string, page: DeadPage): Promise<Death[]> {
   const { key, limit } = page
   const statement = `
@@ -29,7 +33,7 @@ export async function findDeaths(database: Database, queue: string, page: DeadPa
   return rows.map((row) => JSON.parse(row as string) as Death).map(([id, number]) => [fromText(id), number])
 }
 
-/** Reads the letters of these deaths. Leaves out those that were requeued or purged since the search. */
+/** Reads the dead letters that `findDeaths` has found. Omits those that were requeued or purged since then. */
 export function readLetters(queue: QueueStore, deaths: readonly Death[], page: DeadPage): Paged<StoredDeadLetter> {
   const { limit } = page
   const letters = deaths.slice(0, limit).flatMap(([id, number]) => {

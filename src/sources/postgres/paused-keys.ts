@@ -1,6 +1,4 @@
-/**
- * The verb `pausedKeys`, as a plain statement.
- */
+/** Implements the driver's `pausedKeys()`, which lists the paused keys of a queue, as one read-only SQL query. */
 import type { Database } from './connection/database.ts'
 import { fromText, toText } from './working-set/rows.ts'
 

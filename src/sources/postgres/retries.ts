@@ -1,5 +1,7 @@
 /**
- * The verbs `retries` and `countRetries`. Plain statements find the rows, so both also work in a schema that lacks the index.
+ * Implements the driver's `retries()` and `countRetries()`, which list and count the messages that wait for a retry.
+ * They use plain SQL queries instead of the schema's functions, so they also work in an older schema without the retry
+ * indexes.
  */
 import type { Paged, StoredMessage } from '../../contract/driver/driver.ts'
 import {
@@ -23,10 +25,13 @@ interface FoundRetry extends SeenRetry {
   readonly arrival: number
 }
 
-/** The first column of `positionOfRetry`. */
+/** The column that orders the retries of each state, as in `positionOfRetry`. */
 const DUE_AT = { delayed: 'due_at', ready: 'arrived_at' }
 
-/** The retries of the queue `$1` in one state, without the dead entries before `delayed_due_from`. */
+/**
+ * The table and the condition that select the retries of the queue `$1` in one state. The bound `delayed_due_from`
+ * skips the dead index entries before it.
+ */
 function retriesIn({ schema }: Database, state: RetryState): string {
   const all = `${schema}.messages WHERE queue = $1 AND ${WAITS_FOR_RETRY[state]}`
   if (state === 'ready') return all
@@ -34,7 +39,10 @@ function retriesIn({ schema }: Database, state: RetryState): string {
     AND due_at >= (SELECT delayed_due_from FROM ${schema}.queue_states WHERE queue = $1 ORDER BY version DESC LIMIT 1)`
 }
 
-/** The order makes the planner take the index, whatever its statistics say. */
+/**
+ * Counts the retries, up to `MAX_COUNTED_RETRIES`. The `ORDER BY` makes the planner use the index, whatever its
+ * statistics say.
+ */
 export async function countRetries(database: Database, queue: string): Promise<RetryCount> {
   const limit = `LIMIT ${MAX_COUNTED_RETRIES + 1}`
   const parts = RETRY_STATES.map(
@@ -47,7 +55,7 @@ export async function countRetries(database: Database, queue: string): Promise<R
   return boundedCount(Number(found))
 }
 
-/** One retry more than `limit` shows that another page follows. */
+/** Finds the retries for one page. One result more than `limit` means that another page follows. */
 export async function findRetries(database: Database, queue: string, page: RetryPage): Promise<FoundRetry[]> {
   const { target } = database
   const position = `${DUE_AT[page.state]}, arrival`
@@ -64,7 +72,7 @@ export async function findRetries(database: Database, queue: string, page: Retry
     .map(([id, attempt, dueAt, arrival]) => ({ id: fromText(id), attempt, dueAt, arrival }))
 }
 
-/** Reads the messages of these retries. Leaves out those whose wait has ended since the search. */
+/** Reads the messages that `findRetries` has found. Omits those that no longer wait for that retry. */
 export function readRetries(queue: QueueStore, found: readonly FoundRetry[], page: RetryPage): Paged<StoredMessage> {
   const { limit } = page
   const retries = found

@@ -1,5 +1,6 @@
 /**
- * Checks the URL of a PostgreSQL server. `pg` reads any text as some URL, and would then connect to a wrong host.
+ * Validates and normalises the URL that is passed to `postgresBackend()`. That is needed because `pg` accepts any
+ * string as a URL, and would then connect to the wrong host.
  */
 import {
   badTarget,
@@ -12,7 +13,10 @@ import {
   wrongKind,
 } from '../backend/store-url.ts'
 
-/** Not `schema`, because Prisma's URLs use that for the application's own tables. */
+/**
+ * The URL parameter that chooses Millrace's schema. It is not `schema`, because Prisma uses that for the application's
+ * own tables.
+ */
 export const SCHEMA_PARAMETER = 'millraceSchema'
 
 const OTHER_FORMS: readonly (readonly [pattern: RegExp, form: string])[] = [
@@ -23,7 +27,7 @@ const OTHER_FORMS: readonly (readonly [pattern: RegExp, form: string])[] = [
   [/^[\w ]+=/, 'a list of keywords and values. Write postgres://USER:PASSWORD@HOST:PORT/DATABASE'],
 ]
 
-/** Returns the URL for `pg`. */
+/** Validates a URL, and returns it in the form to pass to `pg`. `field` is the option's name for error messages. */
 export function readUrl(given: unknown, field = 'target'): string {
   return typeof given === 'string' ? namingComment(given, (text) => urlOf(text, field), field) : urlOf(given, field)
 }
@@ -37,17 +41,21 @@ function urlOf(given: unknown, field: string): string {
   if (text.includes('#')) throw badTarget('has a # behind its host. Write it as %23', field)
   decoded(user, 'a user or a password', field)
   if (host.includes(',')) throw badTarget('has several hosts, but the package pg takes only one', field)
-  // Without a host, a parameter or PGHOST names it. A host that begins with a slash is the folder of a socket.
+  // Skip the host check in two cases. An empty host comes from a parameter or `PGHOST`, and one that begins with a
+  // slash is a socket directory.
   if (!/^(?:$|%2f)/i.test(host)) hostOf(host, field)
   const parameters = new URLSearchParams(query)
   useSystemAuthorities(parameters)
   translateSsl(parameters)
-  // If a URL has a space, `pg` escapes its other escapes again.
+  // Encode spaces here. If `pg` finds a space, it encodes the whole URL again, including the existing escapes.
   const url = `postgres://${user}${host}${path}`.replaceAll(' ', '%20')
   return parameters.size > 0 ? `${url}?${parameters}` : url
 }
 
-/** Refuses a misspelt parameter, which would silently mean the default schema. */
+/**
+ * Returns the schema named in a URL, if any. Throws for a misspelt parameter, which would silently select the default
+ * schema.
+ */
 export function schemaIn(url: string): string | undefined {
   const parameters = new URLSearchParams(/\?.*/.exec(url)?.[0])
   const [first, second] = [...parameters].filter(([name]) => /^millrace/i.test(name))
@@ -56,14 +64,20 @@ export function schemaIn(url: string): string | undefined {
   return first?.[1]
 }
 
-/** For libpq, `sslrootcert=system` means the usual authorities and a full check. `pg` would look for a file of that name. */
+/**
+ * Translates `sslrootcert=system`. In libpq it means full verification against the system's certificate authorities,
+ * but `pg` would look for a file named `system`.
+ */
 function useSystemAuthorities(parameters: URLSearchParams): void {
   if (parameters.get('sslrootcert') !== 'system') return
   parameters.delete('sslrootcert')
   parameters.set('sslmode', 'verify-full')
 }
 
-/** Other clients take these values of `ssl`. `pg` takes them for the options of TLS, and fails. */
+/**
+ * Translates the values of `ssl` that other clients accept, such as `on`. `pg` would treat them as TLS options, and
+ * fail.
+ */
 function translateSsl(parameters: URLSearchParams): void {
   const value = parameters.getAll('ssl').at(-1) ?? ''
   if (/^(?:true|on|yes|required?|verify-full)$/i.test(value)) parameters.set('ssl', '1')

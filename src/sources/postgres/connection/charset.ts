@@ -1,16 +1,19 @@
 /**
- * The characters that a database can hold. A database in LATIN1, for example, refuses a whole statement for one emoji.
+ * Escapes the characters that the database's encoding lacks, before `Session` sends a text. For example, a LATIN1
+ * database would reject a whole statement because of one emoji.
  *
- * Each stored text is JSON, or comes from `toText`. So any character can travel as an escape of JSON. A character that the database
- * can hold must stay as it is, because stored ids have it so.
+ * Every stored text is JSON or comes from `toText`, so any character can be written as a JSON escape. Characters that
+ * the encoding has must stay unescaped, because ids that are already stored have them in that form.
  */
 
 export const HOLDS_ALL = `current_setting('server_encoding') IN ('UTF8', 'SQL_ASCII')`
 
 /**
- * Tries each sequence of bytes. All other encodings of a server have one byte for a character, or are a form of EUC.
+ * Lists the non-ASCII characters of the database's encoding, by trying to convert every possible byte sequence. That is
+ * feasible because each remaining server encoding is either single-byte or a variant of EUC.
  *
- * `held` is a text, because the server would copy an array for each character, which takes seconds in EUC.
+ * `held` is a text instead of an array, because the server would copy an array for each character, which takes seconds
+ * in EUC.
  */
 export const LIST_CHARACTERS = `DO $$
 DECLARE own name := getdatabaseencoding(); bytes bytea; held text := '';
@@ -30,15 +33,18 @@ END $$;
 SELECT current_setting('millrace.characters')`
 
 export class Charset {
-  /** The characters beyond ASCII that the database holds. Unset if it holds all. */
+  /** The non-ASCII characters that the database can store. `undefined` if it can store all. */
   held: ReadonlySet<string> | undefined
 
-  /** For a value that the server stores or compares as it is. */
+  /** Escapes a value that the server stores or compares as plain text. */
   escape(text: string): string {
     return this.#escape(text, '\\u')
   }
 
-  /** For a value that the server parses as JSON. Each string in it then has the escapes. */
+  /**
+   * Escapes a value that the server parses as JSON. The backslash is doubled, so that the parsed strings contain the
+   * same escapes as `escape()` writes.
+   */
   escapeJson(json: string): string {
     return this.#escape(json, '\\\\u')
   }

@@ -1,12 +1,16 @@
 /**
- * Turns the errors of PostgreSQL, of a pooler and of `pg` into those of this library.
+ * Converts the errors of PostgreSQL, poolers and `pg` to Millrace errors, for the sessions and the pool in this folder.
  *
- * Only the errors that this file lists are refusals. Each other error counts as an outage, because a pooler may send any code.
+ * Only the errors listed here are permanent (`BackendError`). Every other error counts as an outage
+ * (`BackendUnavailableError`), which the engine retries, because a pooler may send any code.
  */
 import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.ts'
 import { BAD_IDENTITY, isBadIdentity } from '../../backend/tls-files.ts'
 
-/** Only an error from the server or a pooler has a `severity`. Its `code` is a SQLSTATE. */
+/**
+ * An error from `pg`. Only an error that the server or a pooler has sent has a `severity`, and its `code` is then a
+ * SQLSTATE.
+ */
 interface Failure extends Error {
   readonly severity?: string
   readonly code?: string
@@ -16,17 +20,23 @@ interface Failure extends Error {
 interface ConnectTarget {
   readonly name: string
   readonly hasWorked: boolean
-  /** Why a file that the URL names for TLS cannot work. */
+  /** What is wrong with a TLS file that the URL names, if anything. */
   readonly tlsFlaw: string | undefined
 }
 
-/** The classes of SQLSTATE that end a worker: a right, a table or a feature is missing. */
+/** The SQLSTATE classes that make a worker fail: a privilege, a table or a feature is missing. */
 const BAD_SET_UP = /^(?:0A|3F|42)/
-/** The classes that fail only the call with the row: a bad value, a constraint, a limit, a trigger. */
+/**
+ * The SQLSTATE classes that are caused by one row, and fail only its operation: a bad value, a constraint, a limit or a
+ * trigger.
+ */
 const BAD_ROW = /^(?:22|23|54|P0)/
-/** The classes of a login with a wrong setting, user, password or database. */
+/** The SQLSTATE classes of a login with a wrong setting, user, password or database. */
 const BAD_LOGIN = /^(?:0A|22|28|3D|42|55P02)/
-/** A pooler gives all its errors one code, and `pg` gives its own errors none. So only the text shows a wrong target. */
+/**
+ * Matches the errors of a wrong configuration by their text. That is needed because a pooler uses one code for all its
+ * errors, and `pg`'s own errors have no code.
+ */
 const WRONG_TARGET = [
   /authentication failed|wrong password|^SASL/i,
   /no such (?:database|user)|tenant.*not found|endpoint.*not (?:specified|be found)|unsupported startup/i,
@@ -34,10 +44,16 @@ const WRONG_TARGET = [
 ]
 const UNKNOWN_AUTHORITY = /self.signed|unable to (?:verify|get)/
 
-/** The code alone does not tell, because a login with a bad setting has such a code too. */
+/**
+ * The errors that were caused by a bad row. The code alone is not enough, because a login with a bad setting has the
+ * same codes.
+ */
 const badRows = new WeakSet<Error>()
 
-/** For a failed statement. Returns `BackendUnavailableError` if the engine should try again, and otherwise `BackendError`. */
+/**
+ * Converts the error of a failed statement: to `BackendUnavailableError` if the engine should retry, and otherwise to
+ * `BackendError`.
+ */
 export function asBackendError(error: unknown, server: string): MillraceError {
   if (error instanceof MillraceError) return error
   const cause = error as Failure
@@ -49,8 +65,9 @@ export function asBackendError(error: unknown, server: string): MillraceError {
 }
 
 /**
- * For a failed attempt to connect. At first, a refused login shows a wrong target. After the target `hasWorked`, it shows a change
- * that passes, such as the rotation of a password or a certificate.
+ * Converts the error of a failed attempt to connect. Before the first successful connection (`hasWorked`), a rejected
+ * login means that the configuration is wrong. Afterwards it counts as temporary, because a password or a certificate
+ * may be being rotated.
  */
 export function asConnectError(error: unknown, { name, hasWorked, tlsFlaw }: ConnectTarget): MillraceError {
   if (error instanceof MillraceError) return error
@@ -81,12 +98,15 @@ export function isPermissionDenied(error: unknown): boolean {
   return codeOf(error) === '42501'
 }
 
-/** Whether the server has failed a statement, and keeps the session. */
+/** Whether the server has rejected only the statement, so that the session is still usable. */
 export function isStatementError(error: unknown): boolean {
   return (error as { readonly cause?: Failure }).cause?.severity === 'ERROR' || isPermissionDenied(error)
 }
 
-/** Pools and clients also emit their errors. Without a listener, Node would end the process. */
+/**
+ * A no-op listener for the `'error'` events of pools and clients. Without a listener, such an event would crash the
+ * process.
+ */
 export function ignore(): void {}
 
 function codeOf(error: unknown): string | undefined {
@@ -98,7 +118,7 @@ function isOf(classes: RegExp, { code = '' }: Failure): boolean {
 }
 
 function unavailable(cause: Failure, server: string): BackendUnavailableError {
-  // If a host has several addresses, each has an error of its own.
+  // If a host has several addresses, Node throws an `AggregateError` with one error for each.
   const text = (cause.errors ?? [cause]).map(({ message }) => message).join(', ')
   return new BackendUnavailableError(`${server} ${cause.severity ? 'is unavailable' : 'cannot be reached'}: ${text}`, {
     cause,

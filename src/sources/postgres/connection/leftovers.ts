@@ -1,19 +1,29 @@
 /**
- * Finds what earlier work has left behind: a transaction on a connection of the caller's pool, and sessions on the server.
+ * Two clean-up checks for `SessionPool`: it detects a transaction that the user's code has left open on a pooled
+ * connection, and it ends abandoned sessions on the server.
  */
 import type { Client } from 'pg'
 import { isPermissionDenied } from './errors.ts'
 import type { Session } from './session.ts'
 
-/** The server ends each answer with a status. `'I'` means that no transaction is open. Only the newest `pg` remembers it. */
+/**
+ * The transaction status that the server last reported for each client. `'I'` (idle) means that no transaction is open.
+ * It is tracked here because only the newest `pg` keeps it.
+ */
 const statuses = new WeakMap<Client, string>()
 
-/** To end the session is the only safe way. After a mere cancel, the server would confirm the commit to a living client. */
+/**
+ * Terminates the stuck sessions. Cancelling them would be unsafe: the server would then report the commit as successful
+ * to a client that is still connected.
+ */
 const END_STALLED = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE wait_event = 'SyncRep' AND usename = session_user AND datname = current_database()
     AND query ~ $1 AND query_start < now() - $2::interval`
 
-/** Costs a round trip only for a new connection, and for one whose last user has not awaited a statement. */
+/**
+ * Whether the connection is inside a transaction. It needs a round trip only for a new connection, or if the last user
+ * has left a statement running.
+ */
 export async function isInTransaction(session: Session): Promise<boolean> {
   const { client } = session
   const isNew = !statuses.has(client)
@@ -26,8 +36,8 @@ export async function isInTransaction(session: Session): Promise<boolean> {
 }
 
 /**
- * Ends the sessions in which a call of this schema has waited `ms` for a synchronous standby. Such a session does not notice that its
- * client has left, so each new try would take one more of the server's connections.
+ * Terminates the sessions in which a call on this schema has waited `ms` for a synchronous standby. Such a session does
+ * not notice that its client has disconnected, so each retry would use up another of the server's connections.
  */
 export async function endStalledSessions(session: Session, ms: number): Promise<void> {
   const { schema } = session.context

@@ -1,6 +1,9 @@
 /**
- * Lets a process migrate a schema that others are using. All queues wait meanwhile. So it gives up after seconds, and then no process
- * tries again for a growing pause. An old schema has no place for that fact but the comment of the table `format`.
+ * Migrates a schema that other processes are using, for `prepare()` in `format.ts`.
+ *
+ * All queues are blocked during a migration, so it gives up after a few seconds. All processes then wait for a growing
+ * pause before the next try. That pause is stored as the SQL comment of the table `format`, because an old schema has
+ * no other place for it.
  */
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
 import { NOW } from '../sql/fragments.ts'
@@ -9,29 +12,41 @@ import { isPermissionDenied, isStatementError, isStatementTimeout } from './erro
 import type { Session } from './session.ts'
 
 export const MIGRATION_MS = 15_000
-/** The wait for a table, for example during a dump. Autovacuum gives way only after a second. */
+/**
+ * How long to wait for a table's lock, for example during a dump. It is over a second, because autovacuum releases its
+ * lock only after a second.
+ */
 const LOCK_MS = 1_500
-/** If a table is too large to get an index in this time, the operator must choose the moment. */
+/**
+ * The time limit of the migration. If a table is too large to index in this time, the operator must run the migration
+ * at a suitable moment.
+ */
 const STATEMENT_MS = 5_000
 const FIRST_PAUSE_MS = 60_000
 const MAX_PAUSE_MS = 86_400_000
 
 interface FailedTry {
-  /** The revision at which the schema has stayed. */
+  /** The revision that the schema still has. */
   readonly revision: number
   readonly reason: string
   readonly pauseMs: number
   readonly nextTryAt: number
-  /** The transactions that have held its tables. Their end allows one try before `nextTryAt`. */
+  /**
+   * The transactions that held locks on the tables when the try failed. Once they have ended, one more try is allowed
+   * before `nextTryAt`.
+   */
   readonly holders?: readonly string[] | undefined
 }
 
 type Facts = readonly [now: number, comment: string | null, holders: readonly string[]]
 
-/** Resolves to the error of the server, if the schema stays at `revision`. Rejects if the session is lost. */
+/**
+ * Migrates the schema. Resolves to `undefined` on success, or to the error if the schema stays at `revision`. Rejects
+ * if the connection is lost.
+ */
 export async function migrate(session: Session, name: string, revision: number): Promise<Error | undefined> {
   try {
-    // The processes take turns, so that each sees how the try before it has ended.
+    // The advisory lock lets one process try at a time, so that each sees the result of the previous try.
     const [facts] = await session.query(
       `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = ${LOCK_MS}; SET LOCAL statement_timeout = ${STATEMENT_MS};
       SET LOCAL idle_in_transaction_session_timeout = ${MIGRATION_MS};
@@ -49,7 +64,10 @@ export async function migrate(session: Session, name: string, revision: number):
   }
 }
 
-/** A success commits in the same request, because the locks on the tables must not wait for this process. */
+/**
+ * Runs the migration, unless an earlier failure has paused it, and records a new failure. The `COMMIT` is part of the
+ * same request, so that the tables never stay locked while the server waits for this process.
+ */
 async function tryUnlessPaused(
   session: Session,
   name: string,
@@ -87,7 +105,10 @@ async function tryUnlessPaused(
   }
 }
 
-/** No pause concerns a role that may not migrate. Its try fails at once. */
+/**
+ * A query for the server's time, the stored failure, and the transactions that lock the schema's tables. A role that
+ * may not migrate gets no stored failure, because its try fails immediately anyway.
+ */
 function factsOf(name: string): string {
   return `SELECT json_build_array(${NOW},
     (SELECT obj_description(oid, 'pg_class') FROM pg_catalog.pg_class
@@ -102,7 +123,7 @@ function failedTryIn(comment: string | null, revision: number): FailedTry | unde
     const failed: FailedTry | null = JSON.parse(comment ?? 'null')
     return failed?.revision === revision ? failed : undefined
   } catch {
-    // A person has written the comment.
+    // The table's comment is not JSON, so a person has written it.
     return undefined
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Lends the connections of a pool to calls, and replaces those that fail.
+ * Lends the connections of a `pg` pool to the calls of `Database`, and discards the connections that fail.
  *
- * In an outage only one call tries to connect, and the others fail with it. That spares the server. It also leaves gaps between the
- * tries, in which a program whose callers have given up can end.
+ * During an outage, only one call at a time tries to connect, and the others fail with it. That reduces the load on the
+ * server. It also leaves gaps between the attempts, in which a program whose callers have given up can exit.
  */
 
 import type { Client, Pool, PoolClient } from 'pg'
@@ -27,14 +27,17 @@ export class SessionPool {
   isClosed = false
   #open: OpenPool | undefined
   #isDown = false
-  /** The one attempt to connect in an outage. */
+  /** During an outage, the one pending attempt to connect. */
   #attempt: Promise<PooledSession> | undefined
-  /** Rises when a connection goes silent. The idle connections of earlier generations are probably dead too. */
+  /**
+   * Incremented when a connection times out. Idle connections from an earlier generation are probably dead too, and are
+   * discarded.
+   */
   #generation = 0
   readonly #generations = new WeakMap<PoolClient, number>()
-  /** The sessions that were given up in earlier generations have been ended on the server too. */
+  /** The latest generation for which `#clearServer` has ended the abandoned sessions on the server. */
   #clearedGeneration = 0
-  /** Each function ends a session, or the wait for one. */
+  /** The callbacks that `close()` runs. Each ends an active session, or a wait for a connection. */
   readonly #onClose = new Set<() => void>()
 
   constructor(context: SessionContext, warn: Warn) {
@@ -42,7 +45,10 @@ export class SessionPool {
     this.warn = warn
   }
 
-  /** Ends the connection after an error. After a failover, the next connection then finds the new primary. */
+  /**
+   * Runs `work` on a pooled connection. Discards the connection after any error, so that after a failover the next one
+   * reaches the new primary.
+   */
   async use<T>(work: (session: Session) => Promise<T>): Promise<T> {
     const session = await this.#take()
     const end = (): void => session.end()
@@ -51,7 +57,7 @@ export class SessionPool {
       if (this.context.target.isCallersPool && (await isInTransaction(session))) {
         this.warn('MILLRACE_POSTGRES_LEAKED_TRANSACTION', LEAKED)
         discard(session)
-        // Not awaited, because an error of the next session is none of this one.
+        // Return without `await`, so that an error of the next session does not reach this session's `catch`.
         return this.use(work)
       }
       if (this.#clearedGeneration < this.#generation) await this.#clearServer(session)
@@ -76,7 +82,8 @@ export class SessionPool {
 
   async #clearServer(session: Session): Promise<void> {
     this.#clearedGeneration = this.#generation
-    // The limit has doubled since, and the server's clock for a statement starts later than that of the session.
+    // Use a little under half of the timeout: it has doubled since the session was abandoned, and the server starts
+    // timing a statement later than the client.
     await endStalledSessions(session, 0.4 * this.context.silence.ms)
   }
 
@@ -99,12 +106,12 @@ export class SessionPool {
     }
   }
 
-  /** By default, a pool waits for ever. */
+  /** Takes a connection from the pool, with a timeout. By default, a `pg` pool would wait for ever. */
   #borrow(): Promise<PooledSession> {
     const { target } = this.context
     return new Promise((resolve, reject) => {
       let timer: Timer | undefined
-      /** Returns whether the wait has lasted until now. */
+      /** Stops waiting. Returns `false` if the wait had already failed or timed out. */
       const endWait = (): boolean => {
         timer?.stop()
         return this.#onClose.delete(fail)
@@ -116,14 +123,15 @@ export class SessionPool {
       try {
         const pool = this.#openPool()
         this.#onClose.add(fail)
-        // With the pool's promise, the session would listen too late for an error that arrives together with the login.
+        // Use the callback instead of the promise. With the promise, the session would attach its error listener too
+        // late for an error that arrives together with the login.
         pool.connect((error, client) => {
           if (error) return fail(error)
           const session = new Session(client as PooledSession['client'], this.context)
           if (endWait()) resolve(session)
           else giveBack(session)
         })
-        // An idle connection comes in the next tick, and needs no timer.
+        // Start the timer only after the current tick, by which time an idle connection has been handed over.
         target.clock.afterMicrotasks(() => {
           if (this.#onClose.has(fail)) timer = target.clock.after(CONNECT_MS, () => fail(noConnectionIn(pool)))
         })

@@ -1,11 +1,14 @@
 /**
- * Compares the size of the database with the setting `millrace.max_size`. No query can see the free space of the server's disk,
- * so only the operator knows the limit.
+ * Computes the database's free space for `PostgresBackend.readSpace()`, which the diagnosis uses. No query can see the
+ * free space on the server's disk, so the operator must state the limit in the setting `millrace.max_size`.
  */
 import type { StoreSpace } from '../../../contract/driver/space.ts'
 import type { Database } from './database.ts'
 
-/** Without the setting, this does not measure the database. */
+/**
+ * Returns the limit and the database's size. If the setting is absent, returns no row, and does not measure the
+ * database.
+ */
 const SIZES = `SELECT json_build_array(pg_size_bytes(setting), pg_database_size(current_database()))::text
   FROM current_setting('millrace.max_size', true) setting WHERE setting <> ''`
 

@@ -1,5 +1,6 @@
 /**
- * Makes pools and clients from the caller's URL or pool.
+ * Creates `pg` pools and clients from the URL or the pool that was passed to `postgresBackend()`. `SessionPool` and
+ * `Listener` get their connections from it.
  */
 import { Socket } from 'node:net'
 import type { Client, ClientConfig, Pool } from 'pg'
@@ -11,7 +12,9 @@ import { flawOfTlsFiles } from '../../backend/tls-files.ts'
 import { Charset } from './charset.ts'
 import { ignore } from './errors.ts'
 
-/** Shorter than the 10 s of a call, so that the call's error can name the cause. */
+/**
+ * The timeout for connecting. It is shorter than a call's timeout of 10 s, so that the call's error can show the cause.
+ */
 export const CONNECT_MS = 8_000
 const POOL_SIZE = 4
 
@@ -19,20 +22,23 @@ type Pg = Pick<typeof import('pg'), 'Client' | 'Pool'>
 
 export interface OpenPool {
   readonly pool: Pool
-  /** Ends the connections, unless the pool is the caller's. */
+  /** Ends the pool's connections. Does nothing if the pool belongs to the user. */
   close(): void
 }
 
 export class Target {
   readonly clock: Clock
-  /** The server has accepted a login and takes writes, so the target is right. */
+  /** Whether a login has succeeded on a writable server, which proves that the configuration is right. */
   hasWorked = false
-  /** Names the server in errors. */
+  /** Describes the server in error messages. */
   readonly name: string
   readonly address: ServerAddress
   readonly database: string | undefined
   readonly hasTls: boolean
-  /** It only explains a failed login. `pg` may not need the file, or may find a new one at its next connection. */
+  /**
+   * What is wrong with the URL's TLS files, if anything. It is only used to explain a failed login, and not thrown,
+   * because `pg` may not need the file, or may find a corrected one at its next connection.
+   */
   readonly tlsFlaw: string | undefined
   readonly charset = new Charset()
   readonly #pg: Pg
@@ -40,18 +46,19 @@ export class Target {
   readonly #callersPool: Pool | undefined
   readonly #config: ClientConfig
 
-  /** `field` names the option in the error for a URL that `pg` refuses. */
+  /** `field` is the option's name, for the error if `pg` rejects the URL. */
   constructor(pg: Pg, given: string | Pool, field = 'target', clock: Clock = REAL_CLOCK) {
     this.clock = clock
     this.#pg = pg
     this.#clientClass = new Proxy(pg.Client, { construct: (_, [config]) => newBundleSafeClient(pg, config) })
     this.#callersPool = typeof given === 'string' ? undefined : given
-    // A copy of a pool's options would lack the password, which is not enumerable.
+    // Use the pool's own options object. A copy would lack the password, which is not enumerable.
     this.#config = typeof given === 'string' ? configOf(given) : given.options
     try {
-      // The caller's `stream` may connect at once, as the connector of Cloud SQL does.
+      // This client only parses the options. Replace the user's `stream`, because it may connect immediately, as the
+      // Cloud SQL connector does.
       const { host, port, ssl, database } = new this.#clientClass({ ...this.#config, stream: () => new Socket() })
-      // `pg` would throw later, in an event of its socket, and end the process.
+      // Throw now, because `pg` would throw later inside a socket event, which crashes the process.
       if (ssl && typeof ssl === 'string')
         throw new Error('ssl has an unknown value. Write sslmode=verify-full or sslmode=disable')
       if (typeof given === 'string') this.tlsFlaw = flawOfSsl(Object(ssl))
@@ -72,19 +79,23 @@ export class Target {
     return this.#callersPool?.options.max ?? POOL_SIZE
   }
 
-  /** A client outside the pool. It has not connected yet. */
+  /** Creates a client outside the pool, which is not connected yet. */
   newClient(): Client {
     return new this.#clientClass(this.#config).on('error', ignore)
   }
 
   openPool(): OpenPool {
     const open = this.#callersPool ? { pool: this.#callersPool, close: ignore } : this.#newPool()
-    // Otherwise a restart of the server would end the process, through a connection that the backend has left idle.
+    // Without an error listener, a restart of the server would crash the process, through a connection that the backend
+    // has left idle.
     if (open.pool.listenerCount('error') === 0) open.pool.on('error', ignore)
     return open
   }
 
-  /** Keeps a list of the sockets, because `pool.end()` alone would wait for a silent server. */
+  /**
+   * Creates the backend's own pool. Tracks its sockets to destroy them on close, because `pool.end()` alone would wait
+   * for an unresponsive server.
+   */
   #newPool(): OpenPool {
     const sockets = new Set<Socket>()
     const stream = (): Socket => {
@@ -102,7 +113,10 @@ export class Target {
   }
 }
 
-/** `pg` calls `require` in the constructor of a client, and again when TLS begins: at the server's first answer at the latest. */
+/**
+ * Creates a client that also works in an ES module bundle, which lacks `require`. `pg` calls `require` in the client's
+ * constructor, and again when TLS starts, which is at the server's first reply at the latest.
+ */
 function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
   const client = withCommonJsGlobals(() => new pg.Client(config))
   const socket = client.connection?.stream
@@ -115,7 +129,7 @@ function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
   return client
 }
 
-/** `pg` has read the files of the URL as text. */
+/** Checks the TLS files that the URL names. `pg` has already read them, as strings. */
 function flawOfSsl(ssl: {
   ca?: string
   cert?: string
@@ -126,7 +140,7 @@ function flawOfSsl(ssl: {
   return flawOfTlsFiles({ ...ssl, ca, cert, key }, { ca: 'sslrootcert', cert: 'sslcert', key: 'sslkey' })
 }
 
-/** Has no setting of the server, because PgBouncer refuses those in a login. */
+/** The client options for a URL. They include no server setting, because PgBouncer rejects those at login. */
 function configOf(connectionString: string): ClientConfig {
   return {
     connectionString,

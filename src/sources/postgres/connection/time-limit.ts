@@ -1,9 +1,15 @@
 import type { Clock } from '../../../contract/runtime/clock.ts'
 
-/** For so long a raised limit holds. A success does not lower it, because quick statements run between the tries of a slow one. */
+/**
+ * How long a raised limit lasts. A success does not lower it, because fast statements succeed between the retries of a
+ * slow one.
+ */
 const RAISED_MS = 60_000
 
-/** A time limit that doubles when work exceeds it. So a dead peer is noticed soon, and slow work succeeds in a later try. */
+/**
+ * A timeout that doubles for a while when work exceeds it. It starts short, so that a dead peer is detected soon, but
+ * slow work still succeeds in a later try.
+ */
 export class TimeLimit {
   readonly clock: Clock
   readonly minMs: number
@@ -21,7 +27,10 @@ export class TimeLimit {
     return this.clock.now() < this.#raisedUntil ? this.#raisedMs : this.minMs
   }
 
-  /** Takes the limit that the work had. So several failures with one cause double the limit only once. */
+  /**
+   * Doubles the limit. `exceededMs` is the limit that the failed work started with, so several failures with one cause
+   * double it only once.
+   */
   raiseAbove(exceededMs: number): void {
     this.#raisedMs = Math.min(Math.max(2 * exceededMs, this.ms), this.maxMs)
     this.#raisedUntil = this.clock.now() + RAISED_MS

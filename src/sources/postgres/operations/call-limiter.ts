@@ -1,18 +1,22 @@
 /**
- * Lets the calls of many queues wait for each other inside the process, where the wait counts against no time limit.
+ * Semaphores that limit how many PostgreSQL calls of one backend are in flight. `Calls` and `Executor` use them.
  *
- * In the pool or at a lock, the last calls of a burst could not tell a busy server from a silent one, and would time out.
+ * Time spent waiting here does not count towards a call's timeout. Without them, the last calls of a burst would time
+ * out waiting for a connection or a lock, although the server is only busy.
  */
 
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
 import { topicOf } from '../../../contract/reserved/names.ts'
 import { REAL_CLOCK } from '../../../contract/runtime/clock.ts'
 
-/** A few calls wait in the pool itself, whose error names the cause if the pool has no connection to give. */
+/**
+ * Admit more calls than the pool has connections, so that a few wait in the pool itself. If it has no connection to
+ * give, its error then shows the cause.
+ */
 const CALLS_PER_CONNECTION = 4
-/** Much shorter than the time for which the engine waits for an answer. */
+/** How often to report progress. It is much shorter than the engine's timeout for a call. */
 const REPORT_EVERY_MS = 1_000
-/** The name of the pool's semaphore. The others have the names of their topics. */
+/** The name of the pool's semaphore. The other semaphores are named after their topics. */
 const POOL = ''
 
 interface Waiter {
@@ -33,18 +37,24 @@ export class CallLimiter {
   #answers = 0
   #reportedAt = Number.NEGATIVE_INFINITY
 
-  /** `onProgress` gets the queues whose calls wait while the server answers earlier ones. */
+  /**
+   * `onProgress` is called with the queues whose calls are waiting while the server answers earlier calls. That keeps
+   * them from timing out.
+   */
   constructor(poolSize: number, onProgress: (queues: ReadonlySet<string>) => void) {
     this.poolSize = poolSize
     this.onProgress = onProgress
   }
 
-  /** Runs a call that needs a connection. */
+  /** Runs a call that needs a pooled connection, when the semaphore admits it. */
   toPool<T>(queue: string, call: () => Promise<T>): Promise<T> {
     return this.#run(POOL, CALLS_PER_CONNECTION * this.poolSize, queue, call)
   }
 
-  /** Makes the groups of a topic one at a time. Each counts the others, so together they would conflict, and fill the pool. */
+  /**
+   * Creates the groups of a topic one at a time. Each creation counts the other groups, so concurrent ones would
+   * conflict and fill the pool.
+   */
   toTopic<T>(group: string, make: () => Promise<T>): Promise<T> {
     return this.#run(topicOf(group) as string, 1, group, make)
   }
@@ -62,7 +72,8 @@ export class CallLimiter {
       if (waiters.length > 0) this.#reportProgress()
       return answer
     } catch (error) {
-      // The engine repeats the rejected calls. Otherwise they would run long after their callers have given up.
+      // In an outage, reject all waiting calls too, and let the engine retry them. Otherwise they would run long after
+      // their callers have given up.
       const isOutage = error instanceof BackendUnavailableError && this.#answers === answersBefore
       if (isOutage) for (const { reject } of waiters.splice(0)) reject(error)
       throw error
@@ -73,7 +84,10 @@ export class CallLimiter {
     }
   }
 
-  /** Reports for all semaphores, because the first group of a topic may itself wait for the pool. */
+  /**
+   * Reports the waiters of all semaphores, because the call that holds a topic's semaphore may itself be waiting for
+   * the pool.
+   */
   #reportProgress(): void {
     if (REAL_CLOCK.now() < this.#reportedAt + REPORT_EVERY_MS) return
     this.#reportedAt = REAL_CLOCK.now()

@@ -1,5 +1,6 @@
 /**
- * Plans an exact call: applies the inbox of each queue to its snapshot, and then runs the operations.
+ * Plans an exact call for the `Executor`: applies each queue's inbox to a snapshot of that queue, and then runs the
+ * operations on it. The server stores the result only if the queues are unchanged since the snapshot.
  */
 
 import { isGroup } from '../../../contract/reserved/names.ts'
@@ -11,32 +12,37 @@ import type { Snapshot, Snapshots, Wants } from '../working-set/snapshot.ts'
 import type { Call } from './calls.ts'
 import { type Pending, Plan } from './plan.ts'
 
-/** The operations of one call, and what the earlier plans for them have found out. */
+/** The operations of one call, together with what earlier plans for them have learnt. */
 export interface Batch {
   readonly queue: string
   readonly operations: readonly Pending[]
-  /** Whether the call must not be sent any more, because callers have given up. */
+  /** Whether callers have given up, so that the call must no longer be sent. */
   readonly isWithdrawn: () => boolean
-  /** The rows to load. */
+  /** The rows that the next load must read, by queue. */
   readonly wanted: Map<string, Wants>
-  /** The tokens of the claims that callers have acked in transactions that are still open. */
+  /** The tokens of the claims that were acked in a user's transaction that is still open. */
   readonly pinned: Set<string>
-  /** The number that names this process in notices. `waiter` is the same number, if the process listens for notices. */
+  /** This process's id in notifications. `waiter` is the same id, but is set only while the process is listening. */
   readonly writer: number
   readonly waiter: number | undefined
-  /** The operations run before the inbox is applied. */
+  /** Runs the operations without applying the inbox first. */
   readonly isUrgent?: true
-  /** No other call of this process is making a group of the queue's topic. */
+  /**
+   * Set once the call holds its topic's semaphore, so no other call of this process is creating a group of that topic.
+   */
   readonly mayMakeGroup?: true
-  /** The call gives up if the lock is busy. */
+  /** Makes the call fail with the conflict `'busy'` instead of waiting for the lock. */
   readonly neverWaits?: true
-  /** Whether a caller in this process waits for an outcome. The reply to a `request()` does not count, because it always has a notice. */
+  /**
+   * Whether a caller in this process waits for an outcome. The reply to a `request()` does not count, because it is
+   * always announced.
+   */
   isWatching(): boolean
 }
 
 /**
- * After a caller has asked for an outcome, all processes notify of each ended message for so long. A caller that still waits asks
- * again before that time is over.
+ * After a caller has asked for an outcome, all processes announce each ended message of the queue for this long. A
+ * caller that is still waiting asks again before the time is up.
  */
 const WATCHED_MS = 120_000
 
@@ -62,7 +68,10 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
     this.call = { now: this.now, changes, ...(this.claims > 0 && { waiter }) }
   }
 
-  /** The plan applies the whole inbox before it runs an operation. Otherwise the operation might miss a committed message or ack. */
+  /**
+   * Also true while inbox entries are left, so no operation runs before the whole inbox is applied. It could otherwise
+   * miss a committed message or ack.
+   */
   override get isFull(): boolean {
     return super.isFull || [...this.sets.values()].some((set) => set.isOutdated || set.hasEntriesLeft)
   }
@@ -86,7 +95,10 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
   }
 }
 
-/** Whether no upkeep could change the loaded rows: the inbox is empty, and none of the rows is due. A read may then skip the upkeep. */
+/**
+ * Whether upkeep could not change the loaded rows: the inbox is empty, and none of the rows is due. A read can then
+ * skip the upkeep.
+ */
 function isAtRest(snapshot: Snapshot | undefined, now: number): boolean {
   if (snapshot?.inbox.length !== 0) return false
   const trims = limitsDeadLetters(snapshot.state.explicitSettings?.retention)

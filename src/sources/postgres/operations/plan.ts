@@ -1,8 +1,10 @@
 /**
- * Runs some operations in memory, on working sets of their queues. A plan stores nothing and answers no caller.
+ * The base class of `QuickPlan` and `ExactPlan`. A plan is a dry run: it runs operations on in-memory copies of their
+ * queues (working sets), and collects the answers and the changes. It stores nothing, and resolves no caller's promise.
+ * The `Executor` does both.
  *
- * If an operation reads a row that the process has not loaded, the plan has *missed*, and its answers are void. The executor then
- * loads the missed rows and makes a new plan.
+ * If an operation reads a row that is not loaded, the plan has *missed*, and its answers are invalid. The executor then
+ * loads the missing rows, and makes a new plan.
  */
 import type { Caller } from '../../../contract/driver/caller.ts'
 import type { Operation, OperationKind } from '../../backend/store-driver.ts'
@@ -10,7 +12,7 @@ import { type Snapshot, type Snapshots, Wants } from '../working-set/snapshot.ts
 import { NO_STATE } from '../working-set/state.ts'
 import type { SetHost, WorkingSet } from '../working-set/working-set.ts'
 
-/** An operation that waits for its answer. */
+/** An operation whose caller is waiting for the result. */
 export interface Pending {
   readonly perform: Operation<unknown>
   readonly kind: OperationKind | undefined
@@ -31,7 +33,7 @@ export const NO_SNAPSHOT: Snapshot = {
   hasLongerInbox: false,
 }
 
-/** A call takes no further operation once its change is so large. */
+/** Once a call's changes exceed this size, the remaining operations wait for the next call. */
 const FULL_BYTES = 4 * 1024 * 1024
 
 export abstract class Plan<Working extends WorkingSet> implements SetHost {
@@ -39,14 +41,14 @@ export abstract class Plan<Working extends WorkingSet> implements SetHost {
   readonly snapshots: Snapshots
   readonly wanted: Map<string, Wants>
   readonly now: number
-  /** A working set for each queue that the operations touch. Their own queue comes first. */
+  /** The working set of each queue that the operations touch. The operations' own queue is first. */
   readonly sets = new Map<string, Working>()
-  /** The answers of the operations that have run. The other operations must wait for the next call. */
+  /** The results of the operations that have run, in order. Any further operations must wait for the next call. */
   readonly answers: Answer[] = []
   hasMissed = false
   bytes = 0
 
-  /** The plan adds the rows that it has missed to `wanted`, which the next load reads. */
+  /** The plan adds each row that it misses to `wanted`, so that the next load reads it. */
   constructor(queue: string, snapshots: Snapshots, wanted: Map<string, Wants>) {
     this.queue = queue
     this.snapshots = snapshots
@@ -81,7 +83,10 @@ export abstract class Plan<Working extends WorkingSet> implements SetHost {
     this.bytes += bytes
   }
 
-  /** Makes the next load read all rows that the operations have used. Call this if they ran on cached rows, which may be stale. */
+  /**
+   * Makes the next load read every row that the operations have used. Call it if they ran on cached rows, which may be
+   * stale.
+   */
   wantAll(): void {
     for (const set of this.sets.values()) set.missAll()
   }

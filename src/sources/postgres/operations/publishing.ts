@@ -1,5 +1,6 @@
 /**
- * Turns the reply to a call into hints.
+ * Works out from a call's plan and reply which consumers to wake, and passes that to `PostgresHints`. The `Executor`
+ * calls it after each call.
  */
 import { noChanges } from '../../lifecycle/changes.ts'
 import { NEVER } from '../../lifecycle/message.ts'
@@ -19,7 +20,8 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
   if ('conflict' in reply) return
   for (const [index, { name, changes, now, hasDelay }] of [...plan.sets.values()].entries()) {
     const { wasHeldBack = true, hasWoken = false, isClaimable = true, isWatched = true } = reply.queues[index] ?? {}
-    // If this call has claimed the message that it made ready, no other consumer need wake.
+    // Wake other consumers only if a message is still claimable. This call may itself have claimed the message that it
+    // made ready.
     changes.isReady = (changes.isReady || wasHeldBack || hasWoken) && isClaimable
     const unsent = hasNotified ? { ...changes, isReady: false, dueAt: hasDelay ? NEVER : changes.dueAt } : changes
     const dueAt = changes.dueAt + (reply.queues[index]?.hasPassedRetryOn ? RETRIER_MS : 0)
@@ -29,10 +31,12 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
 
 export function publishExact(hints: PostgresHints, plan: ExactPlan): void {
   for (const { name, changes, counters, snapshot, now, watchedUntil, isOutdated } of plan.sets.values()) {
-    // The end of a delay or a lease needs a notice too, because most processes have no exact timer for it.
+    // Also notify when an expired delay or lease has made a message ready, because most processes have no exact timer
+    // for that.
     if (counters.ready > snapshot.state.counters.ready && snapshot.state.hasWaiters) changes.isReady = true
     if (counters.ready === 0 && plan.claims > 0) changes.isReady = false
-    // The server applies new settings of keys after the rules have run, so only a claim can tell which keys are open now.
+    // The server applies new per-key settings only after the plan has run, so wake the consumers: only a claim can tell
+    // which keys are claimable now.
     if (isOutdated) changes.isReady = true
     hints.publish(name, changes, now, watchedUntil > now)
   }

@@ -1,5 +1,7 @@
 /**
- * The rule of `lifecycle/bookings.ts` in SQL. It is one statement, so no lock of a limit ever waits for a worker.
+ * The table and the SQL function behind a `rateLimit` that processes share, for `../bookings.ts`. It implements the
+ * algorithm of `sources/lifecycle/bookings.ts`. A booking is a single request to the server, so a limit's lock is never
+ * held while waiting for a worker.
  */
 import {
   EXPIRED_PER_REQUEST,
@@ -32,16 +34,17 @@ ${passOnTableGrants('bookings')}`
 
 const PERMIT = '(id text, cost float8, until float8)'
 
-/** The number of the advisory lock for the key of `request`. */
+/** The id of the advisory lock for the limit and the key in `request`. */
 function lockOf(schemaName: string): string {
   return `hashtextextended(concat_ws('/', ${schemaName}, request->>'name', request->>'key'), 0)`
 }
 
 /**
- * Calls `book` for each request of a JSON array, in one message and one transaction.
+ * Returns the SQL that calls `book` for each request in a JSON array, as one protocol message and one transaction.
  *
- * All locks come first, and in one order, so two such transactions cannot deadlock. That includes the rows, because `book` also deletes
- * the expired rows of other keys. At a stricter isolation, which may be the role's default, a request would fail after each wait.
+ * It takes all advisory locks first, in a fixed order, so that two such transactions cannot deadlock. It locks the rows
+ * up front too, because `book` also deletes the expired rows of other keys. It sets READ COMMITTED, because at a
+ * stricter level, which may be the role's default, a request would fail after every wait for a lock.
  */
 export function bookAll(schemaName: string, requests: string): string {
   const each = `jsonb_array_elements(${requests}) AS request`
@@ -57,7 +60,7 @@ DECLARE
   wish jsonb := request->'wish'; wanted float8 := wish->>'cost'; cooldown_ms float8 := request->>'cooldownMs';
   b record; now_ms float8; back_ms float8; from_ms float8; used float8; last_until float8; is_granted boolean := false;
 BEGIN
-  -- The row may be missing, so its own lock would not do.
+  -- Use an advisory lock, because the row may not exist yet.
   PERFORM pg_advisory_xact_lock(${lockOf('current_schema()')});
   now_ms := ${NOW};
   SELECT * INTO b FROM bookings WHERE (name, key) = (request->>'name', request->>'key');
@@ -96,7 +99,7 @@ BEGIN
   END IF;
 
   IF request - 'name' - 'key' <> '{}' THEN
-    -- With a rounded expiry, most updates change no index.
+    -- Round the expiry up, so that most updates leave it unchanged, and need no new index entry.
     b.expires_at := (ceil((greatest(now_ms, b.due_at, b.cools_until, last_until) + b.per_ms) / ${IDLE_MS}) + 1) * ${IDLE_MS};
     INSERT INTO bookings VALUES (request->>'name', request->>'key',
       b.expires_at, now_ms, b.max_cost, b.per_ms, b.due_at, b.full_until, b.cools_until, b.permits)

@@ -1,8 +1,10 @@
 /**
- * Gives the new functions and tables of a migration the owner and the grants of the old ones. A replaced function keeps both by itself.
+ * The parts of the migration in `schema.ts` that give new functions and tables the same owner and grants as the
+ * existing ones. A function that is only replaced keeps both anyway.
  *
- * The workers of all releases call the same functions. So without the grants, the first call of a new function would end a running
- * worker. Without the owner, a service could not run its next migration after an administrator has run this one.
+ * Workers of all releases call the same functions. Without the grants, a running worker would fail at its first call of
+ * a new function. Without the owner, a service could not run its next migration after an administrator has run this
+ * one.
  */
 
 const IN_SCHEMA = 'pronamespace = (SELECT oid FROM pg_namespace WHERE nspname = current_schema())'
@@ -14,12 +16,16 @@ SELECT array_agg(DISTINCT oid), jsonb_agg(json_build_object('proname', proname, 
 INTO old_routines, old_grants
 FROM pg_proc LEFT JOIN aclexplode(coalesce(proacl, acldefault('f', proowner))) ON true WHERE ${IN_SCHEMA};`
 
-/** A function with new parameters follows the old function of its name. Any other is open to each role that could call an old one. */
+/**
+ * Sets the owner and the grants of each new function. A new overload gets the grants of the old function with its name.
+ * Any other new function may be called by every role that could call an old one.
+ */
 export const PASS_ON_GRANTS = `
 FOR added IN SELECT oid::regprocedure AS routine, proname FROM pg_proc WHERE ${IN_SCHEMA} AND oid <> ALL (old_routines) LOOP
   BEGIN
     EXECUTE format('ALTER ROUTINE %s OWNER TO %s', added.routine, (SELECT relowner::regrole FROM pg_class WHERE oid = 'queues'::regclass));
-  -- The owner of the tables may lack CREATE on the schema. The grants then let that role call the function all the same.
+  -- The tables' owner may lack CREATE on the schema, and then cannot own the function. The grants below still let that
+  -- role call it.
   EXCEPTION WHEN insufficient_privilege THEN NULL;
   END;
   EXECUTE format('REVOKE ALL ON ROUTINE %s FROM PUBLIC', added.routine);
@@ -32,7 +38,7 @@ FOR added IN SELECT oid::regprocedure AS routine, proname FROM pg_proc WHERE ${I
   LOOP EXECUTE statement; END LOOP;
 END LOOP;`
 
-/** A new table gets the owner and the grants of `queues`. */
+/** Returns the SQL that gives a new table the owner and the grants of the table `queues`. */
 export function passOnTableGrants(table: string): string {
   return `
 BEGIN

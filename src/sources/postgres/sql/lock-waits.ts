@@ -1,11 +1,16 @@
 /**
- * Lets a migration wait for a table without stopping the queues.
+ * Wraps the migration in `schema.ts` in a retry loop, so that it can wait for a locked table without blocking the
+ * queues.
  *
- * A dump holds its tables for minutes, and PostgreSQL makes all later statements wait behind an `ALTER TABLE`. So the migration waits only
- * for a short time, rolls back, lets the queues work, and tries again. It gives up after the caller's own `lock_timeout`, if there is one.
+ * A dump holds its table locks for minutes, and PostgreSQL makes all later statements queue up behind a waiting
+ * `ALTER TABLE`. So the migration waits only briefly, rolls back, lets the queues work, and tries again. It gives up
+ * after the caller's own `lock_timeout`, if one is set.
  */
 
-/** Longer than the second after which autovacuum gives way, and shorter than the `lock_timeout` of the queues' calls. */
+/**
+ * How long each try waits for a lock. It is longer than the second after which autovacuum releases its lock, and
+ * shorter than the `lock_timeout` of the queues' calls.
+ */
 const TRY_MS = 2_000
 
 export function retryingLocks(statements: string): string {

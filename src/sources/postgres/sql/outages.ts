@@ -1,11 +1,18 @@
 /**
- * Keeps the records of failing keys during quick calls, and lists those keys. `lifecycle/outages.ts` has the rules.
+ * The SQL functions that update the outage of a key during quick calls, and that list the keys with an outage.
+ * `sources/lifecycle/outages.ts` explains the rules.
  */
 
-/** An earlier release may have left the record in a row that has lost its last message. */
+/**
+ * Whether a key has an outage. It also checks the counts, because an earlier release may have left `outage` set on a
+ * key without messages.
+ */
 const IS_FAILING = 'outage IS NOT NULL AND unused_since IS NULL AND ready + claimed + waiting > 0'
 
-/** `outage` is a `KeyOutage`. `is_stalled` counts only while its message is delayed. */
+/**
+ * Adds the columns for outages. `outage` is a `KeyOutage` as JSON. `is_stalled` says that a message waits out an
+ * outage, and is meaningful only while it is delayed.
+ */
 export const OUTAGE_COLUMNS = `LOCK queue_states;
 ALTER TABLE messages ADD IF NOT EXISTS is_stalled boolean;
 ALTER TABLE key_queues ADD IF NOT EXISTS stalled bigint, ADD IF NOT EXISTS outage jsonb;
@@ -16,7 +23,7 @@ CREATE OR REPLACE FUNCTION close_until_probe(outage jsonb, now_ms bigint) RETURN
   RETURN outage || jsonb_build_object('closedUntil', coalesce(now_ms + 1 + nullif((outage->>'probeMs')::bigint, 0), 0));
 END $$;
 
--- The record of a key after a "KeyMove".
+-- Returns the outage of the key queue "k" after applying "moved", which is a KeyMove from quick-set.ts.
 CREATE OR REPLACE FUNCTION outage_after(k key_queues, moved jsonb, now_ms bigint) RETURNS jsonb LANGUAGE plpgsql IMMUTABLE AS $$
 DECLARE outage jsonb := k.outage; failure jsonb := moved->'failure'; claimed_by int := moved->>'claimed';
 BEGIN

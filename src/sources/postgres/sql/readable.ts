@@ -1,31 +1,40 @@
 /**
- * The view that shows the messages to people. An escape stays only for a character that no text of the database can hold.
+ * Defines the view `readable`, with which users inspect messages in SQL. It decodes times, payloads and the escapes of
+ * `toText`. An escape remains only for a character that the database cannot store.
  *
- * No index serves a condition on a name that the view has unescaped. So the view has two branches. Most rows have no escape in their
- * queue or id, and show both as they are indexed. The other rows have an index of their own. Further branches show the inbox.
+ * A condition on an unescaped name could not use an index. So the view has two branches for `messages`. Most rows have
+ * no escape in their queue or id, and show both columns unchanged. The other rows have their own index. Two more
+ * branches show the inbox.
  */
 
-/** With `E`, a literal does not depend on `standard_conforming_strings`. */
+/** SQL literals for one and two backslashes. The prefix `E` makes them independent of `standard_conforming_strings`. */
 const [ONE, TWO] = [String.raw`E'\\'`, String.raw`E'\\\\'`]
 
 function unescaped(column: string): string {
   return `replace(${column}, ${TWO}, ${ONE})`
 }
 
-/** A longer delay would end beyond the last timestamp of PostgreSQL. */
+/** The longest delay that the view shows. A longer one would end after PostgreSQL's largest timestamp. */
 const MAX_SHOWN_DELAY_MS = 9e15
 
 const IS_ESCAPED = `strpos(queue || id, ${ONE}) > 0`
 const OTHER_COLUMNS =
   'state, key, priority, attempt, consumer, enqueued_at, claimed_at, due_at, ended_at, payload, result, details'
 
-/** The operators of JSON fail at such an escape, so it becomes plain text. Meanwhile `chr(1)` stands for an escaped backslash. */
+/**
+ * Casts a column to `json`. The JSON operators fail on an escape for U+0000 or for a character that the database lacks,
+ * so each escape for U+0000 or a non-ASCII character becomes plain text. `chr(1)` temporarily stands for an escaped
+ * backslash.
+ */
 function asJson(column: string): string {
   return `replace(regexp_replace(replace(${column}, ${TWO}, chr(1)),
     ${TWO} || '(u(0000|00[^0-7]|0[^0]|[^0]))', chr(1) || ${ONE} || '1', 'g'), chr(1), ${TWO})::json`
 }
 
-/** A delay counts from the next whole millisecond, as in the queue. */
+/**
+ * The view's branch for the messages that are still in the inbox. As in the queue, a delay counts from the next whole
+ * millisecond.
+ */
 const NEW_MESSAGES = `SELECT true, ${unescaped('queue')}, r.id, CASE WHEN delay_ms > 0 THEN 'delayed' ELSE 'ready' END,
     replace(key, ${ONE}, ${TWO}), priority, 1, NULL, written_at, NULL, CASE WHEN delay_ms > 0 THEN written_at + 1 + delay_ms END, NULL,
     decode(bytes->'base64'->>0, 'base64'), NULL, '{"headers":' || headers || '}'
@@ -46,7 +55,8 @@ EXCEPTION WHEN data_exception THEN
   RETURN encode(bytes, 'escape');
 END $$;
 
--- With a WHERE inside a branch, a join could not use the indexes.
+-- Filter by "is_shown" outside the branches. With a WHERE inside a branch, a join with the view could not use the
+-- indexes.
 CREATE OR REPLACE VIEW readable AS SELECT queue, id, state,
   ${unescaped('key')} AS key, priority, attempt, ${unescaped('consumer')} AS consumer,
   to_timestamp(enqueued_at / 1e3) AS enqueued_at, to_timestamp(claimed_at / 1e3) AS claimed_at,

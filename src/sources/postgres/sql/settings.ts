@@ -1,10 +1,11 @@
 /**
- * Copies numbers from the JSON of the settings into columns of `queue_states`. A process sends the other columns itself: see
- * `settingsColumns`.
+ * The SQL function `with_settings`, which copies numeric settings from a queue's JSON into columns of `queue_states`,
+ * so that other functions need not parse it. `apply_exact` calls it. The client sends the other such columns itself:
+ * see `settingsColumns`.
  */
 import { NOW, numberIn, parsed } from './fragments.ts'
 
-/** Keeps each start plus the window within the instants that JavaScript can read. */
+/** The cap on a rate's window. It keeps a claim's time plus the window within JavaScript's safe integers. */
 const MAX_WINDOW_MS = 2 ** 52
 
 const READ_SETTINGS = `stored := (SELECT settings FROM queues WHERE name = s.queue);
@@ -24,8 +25,9 @@ BEGIN
 END $$;`
 
 /**
- * The functions before revision 13 could take these numbers from the `overrides` of a queue. The repair locks each such queue as a call
- * does, or a running call would store the wrong numbers again. So put it before any statement that locks a table.
+ * A migration that recomputes these columns, because the functions before revision 13 could wrongly take them from a
+ * queue's `overrides`. It takes each affected queue's lock, or a running call would store the wrong numbers again. So
+ * it must come before any statement that locks a table.
  */
 export const REPAIR_SETTINGS = `DO $repair$
 DECLARE overridden text; stored text; before queue_states; s queue_states;

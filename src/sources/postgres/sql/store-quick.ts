@@ -1,8 +1,10 @@
 /**
- * The quick call: it checks the changes that a process has planned without a read, stores them, and then claims.
+ * The SQL function `store_quick`, which the procedure `store` calls for a quick call. It checks the changes that a
+ * process has planned on cached rows, stores them, and then claims messages.
  *
- * The function at the end joins the named paragraphs. They are no functions of their own, because each call of a function copies the
- * state. A paragraph declares the variables that no other needs.
+ * Each constant below is one step, and the function at the end of the file concatenates them. They are not separate SQL
+ * functions, because each function call would copy the queue's state. Each step declares the variables that only it
+ * uses.
  */
 import { isCleanUpDue } from './clean-up.ts'
 import { dueIn, ENTRY_POINT, FIRST_KEY_DUE_AT, hasId, NEXT_DUE_AT, NOW, replyWith, UPKEEP_AT } from './fragments.ts'
@@ -11,13 +13,16 @@ import { HAS_QUEUE_RATE, rateOpensAt, rateRoom, withNewStarts } from './rates.ts
 import { CLAIMABLE } from './rules.ts'
 import { DUE_AT_OF_WAITER, IS_BACKLOG } from './waking.ts'
 
-/** A claim takes about this many bytes at most, because its answer is one string. */
+/** The approximate maximum size of the messages in one claim. It is limited because the reply is a single string. */
 const MAX_CLAIM_BYTES = 64 * 1024 * 1024
 
 const NEEDS_EXACT_CALL = `'{"conflict":"state"}'`
 const STARTED = withNewStarts('s', 's.claims_granted')
 
-/** A bare claim that finds no work needs no lock. A post, and a call that never waits, only try the lock. */
+/**
+ * Handles the calls that can finish without the lock: a claim alone that finds no work, and a call that finds the lock
+ * busy and must not wait (a post, or `never_waits`).
+ */
 const ANSWER_WITHOUT_LOCK = `
   IF request IS NOT NULL AND changes->1 IS NULL AND NOT jsonb_exists_any(changes->0, '{counters,reads}') THEN
     DECLARE
@@ -35,12 +40,14 @@ const ANSWER_WITHOUT_LOCK = `
 
 const READ_STATE = `
     s := state_of(c->>'queue');
-    -- The waiting processes have timers for the exact time, which may be later than the stored one.
+    -- Use the exact due time, which the waiting processes have timers for. The stored value may be earlier.
     IF s.held_back > 0 AND s.keys_due_from IS NOT NULL THEN s.keys_due_from := ${FIRST_KEY_DUE_AT}; END IF;
     at_start[i] := s;
     had_backlog[i] := ${IS_BACKLOG};`
 
-/** An urgent call passes the inbox and the upkeep, unless the inbox has the ack of a claim that the call ends. */
+/**
+ * An urgent call skips the inbox and the upkeep. It conflicts if the inbox has an ack for a claim that the call ends.
+ */
 const CHECK_ACKS_IN_INBOX = `
         PERFORM FROM jsonb_to_recordset(c->'ending_claims') r(id text), messages m
         WHERE ${hasId('r.id')} AND (SELECT bool_or(queue = s.queue) FROM inbox WHERE token = m.token);
@@ -61,21 +68,29 @@ const TAKE_INBOX_OVER = `
           END IF;
         END;`
 
-/** Only the lifecycle can end a lease or a time to live. */
+/**
+ * Requires an exact call if a lease or a time to live has expired, because only the TypeScript logic can handle those.
+ */
 const CHECK_UPKEEP = `
         IF ${UPKEEP_AT} <= now_ms THEN
           s := advance_due(s, now_ms);
           IF ${UPKEEP_AT} <= now_ms THEN refusal := ${NEEDS_EXACT_CALL}; END IF;
         END IF;`
 
-/** Only the lifecycle can begin a time to live. */
+/**
+ * Requires an exact call if a message with a time to live is about to become ready, because only the TypeScript logic
+ * can start that time.
+ */
 const CHECK_DELAYS = `
       IF s.delayed_due_from <= now_ms THEN
         PERFORM FROM (SELECT can_expire ${dueIn('delayed', 'due_at <= now_ms')} LIMIT max_moved) due WHERE can_expire;
         IF FOUND THEN refusal := ${NEEDS_EXACT_CALL}; END IF;
       END IF;`
 
-/** `conflict_of` comes first, because it locks the claims that end. Only then can no ack of theirs enter the inbox any more. */
+/**
+ * Checks one change. `conflict_of` must come first, because it locks the rows of the claims that end. After that, no
+ * ack for them can enter the inbox.
+ */
 const CHECK_CHANGE = `
     DECLARE
       refusal jsonb := conflict_of(s, c, now_ms);
@@ -118,7 +133,8 @@ const GRANT_CLAIM = `
         END IF;
         IF ${HAS_QUEUE_RATE} AND ${CLAIMABLE} > 0 THEN rate_room := ${rateRoom('s', 's.rate_limit')}; END IF;
         allowed := least(room, rate_room);
-        -- The change may have put back a message that has expired. The next call ends that message first.
+        -- Claim nothing if the change has put back a message that has already expired. The next call ends that message
+        -- first.
         IF ${CLAIMABLE} > 0 AND allowed > 0 AND (s.ready_due_from <= now_ms) IS NOT TRUE THEN
           granted := claim(s, request, allowed);
           s := granted.s;
@@ -130,9 +146,9 @@ const GRANT_CLAIM = `
           s.older_starts := ${STARTED.olderStarts};
           s.starts := ${STARTED.starts};
         END IF;
-        -- No notice follows when the rate opens, so each process gets the exact time.
+        -- No notification is sent when the rate allows claims again, so tell each process the exact time.
         IF rate_room <= s.claims_granted AND ${CLAIMABLE} > 0 THEN rate_opens_at := ${rateOpensAt('s', 's.rate_limit')}; END IF;
-        -- The consumer will wait, so it needs the exact time of the next upkeep.
+        -- The claim got too few messages, so its consumer will wait, and needs the exact time of the next upkeep.
         IF s.claims_granted < greatest((request->>'max')::int, 1) THEN
           s := advance_due(s);
           is_cut_short := room > 0 AND s.claims_granted = room;
@@ -172,8 +188,9 @@ const NOTIFY_OF_DELAY = `
     END IF;`
 
 /**
- * A key opens before all others, and the waiting processes have no timer for that. While no key holds a message back, they need none.
- * After an exact claim a process waits outside the line.
+ * Notifies all processes if a blocked key becomes claimable earlier than any that they have a timer for. They need no
+ * timer while no key blocks a message. The notice goes to all, because a process whose last claim was an exact call is
+ * not in the list of waiters.
  */
 const NOTIFY_OF_KEY = `
     IF s.held_back > 0 AND s.keys_due_from IS NOT NULL THEN
@@ -191,7 +208,7 @@ const SAVE_STATE = `
     IF is_changed THEN s.version := save_state(s, before, (c->>'answered')::bigint); END IF;
     must_flush := must_flush OR is_changed OR jsonb_exists(c, 'reads');`
 
-/** A `StoredQueue` of `operations/calls.ts`. */
+/** The result for one queue, which is a `StoredQueue` in `operations/calls.ts`. */
 const RESULT = `json_build_object('version', CASE WHEN is_changed THEN s.version END,
       'wasHeldBack', was_held_back, 'hasWoken', has_woken, 'hasPassedRetryOn', retry_notice IS NOT NULL,
       'isClaimable', ${CLAIMABLE} > 0, 'isWatched', s.watched_until > now_ms)`
@@ -217,7 +234,7 @@ const STORE_CHANGE = `
     results[i] := ${RESULT};
   END;`
 
-/** A `Stored` of `operations/calls.ts`. */
+/** The common fields of the reply, which is a `Stored` in `operations/calls.ts`. */
 const REPLY_FIELDS = `'now', now_ms, 'queues', results, 'taken', taken, 'hasNotified', true`
 const REPLY_TO_CLAIM = replyWith(
   { claims: 'claims', records: 'records' },
@@ -227,7 +244,8 @@ const REPLY_TO_CLAIM = replyWith(
 )
 
 export const QUICK_FUNCTIONS = `
--- Answers a claim that finds no work, without the lock. "has_chores" if the claim could join the line or clean up.
+-- Answers a claim that finds no work, without taking the lock. "answer" is null if there may be work. "has_chores" says
+-- that the claim should take the lock if it is free, to join the list of waiters or to clean up.
 CREATE OR REPLACE FUNCTION claim_nothing(c jsonb, waiter int, OUT answer text, OUT has_chores boolean) LANGUAGE plpgsql STABLE AS $$
 DECLARE s queue_states := state_of(c->>'queue');
 BEGIN
@@ -243,34 +261,34 @@ END $$;
 CREATE OR REPLACE FUNCTION store_quick(sent jsonb, attached bytea, OUT answer text, OUT must_flush boolean, OUT notices text[])
 LANGUAGE plpgsql ${ENTRY_POINT} AS $$
 DECLARE
-  -- The call.
+  -- The arguments of the call.
   changes jsonb := sent->'changes';
   request jsonb := sent->'claim';
   max_moved int := sent->>'max_moved';
   writer int := sent->>'writer';
   waiter int := sent->>'waiter';
   now_ms bigint;
-  -- One change, and the state of its queue.
+  -- The current change, and the state of its queue.
   c jsonb;
   s queue_states;
-  -- For each change: the state before the inbox was taken over, and after that.
+  -- For each change: its queue's state before applying the inbox ("at_start") and afterwards ("checked").
   at_start queue_states[];
   had_backlog boolean[];
   checked queue_states[];
-  -- The claim.
+  -- The state of the claim.
   room int;
   claims text;
   records text;
   has_skipped boolean := false;
   is_cut_short boolean;
   rate_opens_at bigint;
-  -- The rest of the answer.
+  -- The other parts of the reply.
   taken jsonb := '{}';
   moved int;
   results json[];
 BEGIN
   ${ANSWER_WITHOUT_LOCK}
-  -- A free lock costs less this way.
+  -- For a single queue, try the lock first, which is cheaper than lock_queues if the lock is free.
   IF changes->1 IS NOT NULL OR NOT try_lock(changes->0->>'queue') THEN PERFORM lock_queues(changes); END IF;
   now_ms := ${NOW};
   FOR i IN 0 .. jsonb_array_length(changes) - 1 LOOP
@@ -279,7 +297,7 @@ BEGIN
     ${CHECK_CHANGE}
     checked[i] := s;
   END LOOP;
-  -- The caller's own queue comes last, so the answer is about that queue.
+  -- Go backwards, so that the caller's own queue is last, and "s" holds its state for the reply.
   FOR i IN REVERSE jsonb_array_length(changes) - 1 .. 0 LOOP
     c := changes->i;
     ${STORE_CHANGE}

@@ -1,14 +1,19 @@
 /**
- * The tables. Instants are epoch milliseconds by the server's clock.
+ * The tables and indexes, as the revisions that `schema.ts` lists. Released revisions must never change, including
+ * their SQL comments. All times are epoch milliseconds by the server's clock.
  *
- * An old snapshot keeps each dead row in its indexes. So no frequent search begins at the start of an index: the state of the
- * queue says where the first live entry can be.
+ * While any transaction holds an old snapshot, PostgreSQL keeps the index entries of deleted rows, and a scan has to
+ * step over them. So frequent searches never begin at the start of an index: the queue's state records where the first
+ * live entry can be.
  */
 
 import { WORKFLOW } from '../../../contract/reserved/names.ts'
 import { CRASH_REASONS } from '../../../contract/reserved/reasons.ts'
 
-/** The counters of the lifecycle that a quick call adds to, in groups that usually change together. */
+/**
+ * The counters that a quick call adds to, in groups that usually change together. SQL skips a group that a change does
+ * not touch.
+ */
 export const COUNTER_GROUPS = [
   ['claimed', 'bytes', 'ends', 'acked'],
   ['ready', 'ready_bytes', 'arrivals', 'enqueued'],
@@ -16,9 +21,24 @@ export const COUNTER_GROUPS = [
 ]
 export const ADDED_COUNTERS = COUNTER_GROUPS.flat()
 
-/** Autovacuum's default waits until a fifth of a table is dead, which takes long beside a large backlog. */
+/**
+ * Makes autovacuum run early. By default it waits until a fifth of a table's rows are dead, which takes long with a
+ * large backlog.
+ */
 const VACUUM_EARLY = `WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 1000, vacuum_truncate = false)`
 
+/**
+ * Revision 1, which creates these tables:
+ *
+ *   queues        the settings of each queue, as JSON
+ *   queue_states  the counters and flags of each queue. Each change inserts a row, and the highest version is current.
+ *                 An older row stays as the receipt of its call, until the same writer calls again
+ *   messages      the messages and dead letters, and the outcomes of ended messages
+ *   key_queues    for each key in use: its counts, its round-robin turn, and its first ready message
+ *   history       copies of finished messages, for the `history` setting
+ *   inbox         enqueues, acks and cancels that were committed without the queue's lock, until a call applies them
+ *   flushes       always empty. `flush()` in `states.ts` writes to it, to wait for the disk
+ */
 export const TABLES = `
 CREATE TABLE queues (
   name text COLLATE "C" PRIMARY KEY,
@@ -112,22 +132,27 @@ CREATE UNIQUE INDEX inbox_acks ON inbox (token, queue) WHERE token IS NOT NULL;
 CREATE TABLE flushes (pid int) ${VACUUM_EARLY};
 ALTER TABLE flushes REPLICA IDENTITY FULL;`
 
-/** As `hasBacklog` of the lifecycle. An unused row keeps its last counts. */
+/**
+ * The SQL version of `hasBacklog` in `sources/lifecycle`. It excludes unused rows, because they keep their last counts.
+ */
 export const HAS_BACKLOG = `ready > 1 AND key <> '' AND unused_since IS NULL`
 
-/** For `perKey.maxLength`, and for the keys with the largest backlogs. */
+/** Adds the column for `perKey.maxLength`, and the index that finds the keys with the largest backlogs. */
 export const KEY_ROOM = `ALTER TABLE queue_states ADD IF NOT EXISTS key_max_length bigint;
 CREATE INDEX IF NOT EXISTS key_queues_backlog ON key_queues (queue, ready DESC, key) WHERE ${HAS_BACKLOG};`
 
-/** The processes that wait for a message, the longest waiting first. */
+/** Adds the list of the processes that wait for a message, with the longest-waiting first: see `waking.ts`. */
 export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[];'
 
-/** The last process that has left a retry to another: see `waking.ts`. */
+/**
+ * Adds the id of the last process that has failed a message and passed its retry to another process: see `waking.ts`.
+ */
 export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'
 
 /**
- * As `waitsForRetry` of the contract. It matches the text of `details`, because that may have characters that the type `json` refuses.
- * The last error is the only string there that ends a list.
+ * The SQL version of `waitsForRetry` in the driver contract. It matches `details` as text, because that may contain
+ * characters that the type `json` rejects. The last regular expression finds the latest error, which is the only string
+ * there that ends a list.
  */
 export const WAITS_FOR_RETRY = {
   delayed: `state = 'delayed' AND attempt > 1`,
@@ -139,18 +164,24 @@ export const WAITS_FOR_RETRY = {
 export const DUE_RETRIES = `CREATE INDEX IF NOT EXISTS messages_due_retries ON messages (queue, arrived_at, arrival)
   WHERE ${WAITS_FOR_RETRY.ready};`
 
-/** No listing shows the records of workflows by key, and each step of a run would pay for their entries. */
+/**
+ * The rows in the index of delayed messages by key. It excludes workflow queues, because nothing lists them by key, and
+ * every step of a run would pay for the index.
+ */
 export const IS_DELAYED_WITH_KEY = `state = 'delayed' AND key IS NOT NULL AND NOT starts_with(queue, '${WORKFLOW}')`
 
 export const DELAYS_OF_KEYS = `CREATE INDEX IF NOT EXISTS messages_delayed_of_key ON messages (queue, key, due_at, arrival)
   WHERE ${IS_DELAYED_WITH_KEY};`
 
-/** The counts of failed attempts, ended retries and pauses, and the indexes of retries and paused keys. */
+/** Adds the counters of failed attempts, ended retries and pauses, and the indexes of retries and paused keys. */
 export const RETRIES = `ALTER TABLE queue_states
   ADD IF NOT EXISTS failed bigint, ADD IF NOT EXISTS ended_retries bigint, ADD IF NOT EXISTS pauses bigint;
 CREATE INDEX IF NOT EXISTS key_queues_paused ON key_queues (queue) WHERE is_paused;
 CREATE INDEX IF NOT EXISTS messages_retries ON messages (queue, due_at, arrival) WHERE ${WAITS_FOR_RETRY.delayed};`
 
-/** The functions read the retention from `queue_states`, where a queue without one of its own has the default of an earlier release. */
+/**
+ * Raises `max_outcomes` to the new default for the queues that have no `retention` of their own. The SQL functions read
+ * the value from `queue_states`, where it is still the default of an earlier release.
+ */
 export const MORE_OUTCOMES = `UPDATE queue_states SET max_outcomes = 200000
   WHERE max_outcomes = 10000 AND queue IN (SELECT name FROM queues WHERE settings NOT LIKE '%"retention":%');`

@@ -1,19 +1,21 @@
 /**
- * Lets a key with an urgent message join the present round, as `lifecycle/urgent-keys.ts` does. Exact calls leave that
- * rule to the server too.
+ * In a queue with `ageing`, lets a key with a new urgent message join the current round-robin round instead of waiting
+ * for the next. Both quick and exact calls apply this SQL version. `sources/lifecycle/urgent-keys.ts` explains the
+ * rule.
  */
 import { AGEING_RANK } from '../../lifecycle/order.ts'
 
-/** A queue with `ageing` may have open key queues that wait for the present turn. */
+/** Whether the queue has `ageing`, and some keys may still be waiting for their turn in the current round. */
 export const IS_IN_ROUND = `s.has_keys AND s.fronts[1][1] = ${AGEING_RANK} AND s.fronts[1][2] <= s.turn`
 
-/** Applies the rule to the rows that the change `c` has written. */
+/** Calls `admit_urgent_keys` for the rows that the change `c` has written, if a round is in progress. */
 export const ADMIT_URGENT_KEYS = `IF ${IS_IN_ROUND} AND jsonb_exists_any(c, '{inserts,updates}') THEN
     s := admit_urgent_keys(s, coalesce(c->'inserts', '[]') || coalesce(c->'updates', '[]'));
   END IF;`
 
 export const URGENT_KEY_FUNCTIONS = `
--- "written" has the id, the state, the key and the priority of each message that has changed.
+-- Moves the keys with a new urgent message into the current round. "written" has the id, state, key and priority of
+-- each changed message.
 CREATE OR REPLACE FUNCTION admit_urgent_keys(s queue_states, written jsonb)
 RETURNS queue_states LANGUAGE plpgsql AS $$
 DECLARE
@@ -54,7 +56,8 @@ BEGIN
     RETURN s;
   END IF;
 
-  -- The first less urgent key goes before those that have joined, so that the round ends.
+  -- Move the first less urgent key ahead of the keys that have joined. Otherwise new keys could keep the round from
+  -- ever ending.
   SELECT * INTO moved
   FROM key_queues
   WHERE queue = s.queue AND is_open AND rank = ${AGEING_RANK} AND turn = s.turn

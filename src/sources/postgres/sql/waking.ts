@@ -1,65 +1,88 @@
 /**
- * Chooses the processes that a call wakes.
+ * The SQL that chooses which idle processes a quick call wakes, so that one new message does not make all of them
+ * claim. `store-quick.ts` uses it, and `../hints.ts` receives the notifications.
  *
- * A process whose claim was short joins the end of the queue's line, `waiters`. Each message that becomes claimable takes one process
- * from the front. All listeners get the notice, which names the chosen processes and a deputy. A notice without names wakes all
- * processes, and the living ones then form a new line.
+ * A process whose claim got too few messages joins the end of the queue's list of waiters (the "line", in the column
+ * `waiters`). Each message that becomes claimable takes one process from the front. All listeners get the notification,
+ * which names the chosen processes, and a deputy that claims if they do not. A notification without names wakes all
+ * processes, and those that are alive form a new line.
  *
- * The end of a delay is for the last process of the line, whose claim has told it that time. But a process that has just failed a message
- * may be broken, and is usually the last. So a retry moves it to the end as the `retrier`, and moves the first process in front of it:
+ * When a delay ends, the last process in the line claims, because its last claim has told it that time. It is the
+ * "timekeeper". But a process that has just failed a message may be broken, and it is usually the last. So a retry
+ * marks it as the `retrier`, and moves the first process directly in front of it, as the timekeeper:
  *
  *   A B C  ->  B A C     C has failed a message. A gets the exact time, and C is its deputy
  *
- * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because any may have room, and sets
- * the line to `'{}'` instead of null. No notice follows until another key opens. That sets the line to null, and wakes all again.
+ * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because another may
+ * accept those keys, and sets the line to `'{}'` instead of null. No more notifications are sent until another key
+ * becomes claimable, which sets the line to null and wakes all again.
  */
 import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.ts'
 import { CLAIMABLE } from './rules.ts'
 
-/** A chosen process may be dead, frozen or stopping. So the deputy claims so much later, and after the deputy all others do. */
+/**
+ * A chosen process may have crashed, frozen or be shutting down. So its deputy claims this much later, and all other
+ * processes after `OTHERS_MS`.
+ */
 export const DEPUTY_MS = 100
 export const OTHERS_MS = 2_000
-/** The retrier claims so much later than the process in front of it. If that process is gone, a delay ends so late. */
+/**
+ * How much later than the timekeeper the process that failed a message claims its retry. If the timekeeper is gone, the
+ * retry is this late.
+ */
 export const RETRIER_MS = 20
-/** Keeps the row of the state small. */
+/** The longest list of waiters. It keeps the state row small. */
 const MAX_WAITERS = 256
 
-/** The process that has called last, and so is most likely alive. */
+/** The process that joined the list of waiters last, and so is the most likely to be alive. */
 const LAST_WAITER = 's.waiters[cardinality(s.waiters)]'
 
 const ALL_BUT_LAST = 's.waiters[:cardinality(s.waiters) - 1]'
 const RETRIER_IS_LAST = `${LAST_WAITER} = s.retrier AND cardinality(s.waiters) > 1`
-/** The position of the process that claims when a delay ends. */
+/** The position in `waiters` of the process that claims when a delay ends. */
 const TIMEKEEPER = `cardinality(s.waiters) - CASE WHEN ${RETRIER_IS_LAST} THEN 1 ELSE 0 END`
 const DEPUTY = `CASE WHEN ${RETRIER_IS_LAST} THEN s.retrier ELSE s.waiters[1] END`
 
-/** While a backlog lasts and the line is empty, an earlier notice has woken all processes. */
+/**
+ * Whether messages are claimable, and no process is listed as waiting. An earlier notification has then woken all
+ * processes, so no other is needed.
+ */
 export const IS_BACKLOG = `${CLAIMABLE} > 0 AND s.waiters IS NULL`
 
-/** The notice of a new entry in the inbox. Its writer lacks the lock, so the chosen process stays in the line. */
+/**
+ * The notification for a new inbox entry. The entry's writer does not hold the lock, so it cannot remove the chosen
+ * process from `waiters`.
+ */
 export const NOTICE_OF_ENTRY = `notice_of(s.queue, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]))`
 
-/** The deputy of the timekeeper is the retrier if that is last, and otherwise the first process. */
+/**
+ * When the process `waiter` should claim next. The timekeeper gets the exact due time, its deputy a little later, and
+ * the other waiters much later. The deputy is the retrier if that is last in `waiters`, and otherwise the first
+ * process.
+ */
 export const DUE_AT_OF_WAITER = `${NEXT_DUE_AT} + CASE WHEN waiter = s.waiters[${TIMEKEEPER}] THEN 0
       WHEN waiter = s.waiters[1] AND (${RETRIER_IS_LAST}) IS NOT TRUE THEN ${DEPUTY_MS}
       WHEN waiter = ANY (${ALL_BUT_LAST}) THEN ${OTHERS_MS}
       WHEN waiter = s.retrier AND s.waiters <> '{}' THEN ${RETRIER_MS} ELSE 0 END`
 
 export const WAKING_FUNCTIONS = `
--- The text of a Notice of hints.ts. A stored name has the escapes of JSON already.
+-- Builds the JSON of a Notice, as hints.ts defines it. A stored queue name already has JSON escapes, so they must not
+-- be doubled.
 CREATE OR REPLACE FUNCTION notice_of(name text, writer int, due_ms bigint, chosen int[], deputy int) RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN
   RETURN concat('{"queue":', replace(to_json(name)::text, repeat(chr(92), 2), chr(92)), ',"writer":' || writer,
     coalesce(',"dueMs":' || due_ms, ',"isReady":true'), ',"chosen":' || to_json(chosen) || ',"deputy":' || deputy, '}');
 END $$;
 
--- "at_start" is the state before the call. "waiter" has claimed, and "waits" for more. If messages are claimable, it has skipped them.
+-- Returns the new list of waiters after a call, and the notification to send, if any. "at_start" is the state before
+-- the call. "waiter" is the process that has claimed, and "waits" says that it wants more. If messages are still
+-- claimable then, it has skipped their keys.
 CREATE OR REPLACE FUNCTION move_line(s queue_states, at_start queue_states, writer int, waiter int, waits boolean, OUT line int[], OUT notice text)
 LANGUAGE plpgsql STABLE AS $$
 DECLARE
   had bigint := greatest(${CLAIMABLE.replaceAll('s.', 'at_start.')}, 0);
-  -- A claim that leaves messages behind wakes one more process.
+  -- Wake one process for each newly claimable message. A claim that leaves messages behind wakes at least one.
   wanted int := least(${CLAIMABLE}, greatest(${CLAIMABLE} - had, least(s.claims_granted, 1)));
-  -- The chosen process has not come, so others in the line may be gone too.
+  -- If the chosen process has not claimed in time, others in the list may be gone too, so wake all.
   is_doubtful boolean := s.claims_granted > 0 AND CASE WHEN had > 0 THEN s.written_at - at_start.written_at >= ${DEPUTY_MS}
     ELSE waiter = s.retrier AND s.written_at - at_start.delayed_due_from >= ${RETRIER_MS} END;
 BEGIN
@@ -81,7 +104,8 @@ BEGIN
   line := nullif(line, '{}');
 END $$;
 
--- Makes the first other process the timekeeper, after "writer" has scheduled a retry. The notice is null if no other process waits.
+-- Called after the process "writer" has scheduled a retry. Makes the first other waiter the timekeeper, which claims
+-- it. "notice" is null if no other process waits.
 CREATE OR REPLACE FUNCTION pass_retry_on(INOUT s queue_states, writer int, OUT notice text) LANGUAGE plpgsql STABLE AS $$
 DECLARE others int[] := array_remove(s.waiters, writer);
 BEGIN
@@ -91,7 +115,8 @@ BEGIN
   notice := notice_of(s.queue, writer, greatest(${NEXT_DUE_AT} - s.written_at, 0), others[:1], ${DEPUTY});
 END $$;
 
--- Only a new delay that ends before all others needs a notice. It is no retry of the retrier, so that process need not be late.
+-- Returns a notification if a new delay ends before all others, and otherwise null. This delay is not the retrier's
+-- retry, so the retrier is chosen too.
 CREATE OR REPLACE FUNCTION delay_notice(s queue_states, at_start queue_states, writer int) RETURNS text LANGUAGE plpgsql STABLE AS $$ BEGIN
   RETURN (SELECT CASE WHEN version > at_start.version THEN notice_of(s.queue, writer, due_at - s.written_at, s.waiters[${TIMEKEEPER}:], ${DEPUTY}) END
     ${dueIn('delayed')} LIMIT 1);

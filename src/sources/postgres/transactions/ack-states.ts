@@ -1,5 +1,6 @@
 /**
- * Reads how the transactions of some acks have ended, with one statement.
+ * Finds out, with one query, whether the user's transactions in which messages were acked are still open, have
+ * committed, or were rolled back. `Within` calls it for `PendingAck.state()`.
  */
 import type { PendingAck, SqlTransaction } from '../../../contract/driver/driver.ts'
 import type { Database } from '../connection/database.ts'
@@ -11,14 +12,17 @@ export type AckState = Awaited<ReturnType<PendingAck['state']>>
 export interface WrittenAck {
   /** The id of the message. */
   readonly id: string
-  /** The values of `COLUMNS`. */
+  /** The ack's value for each of `COLUMNS`. */
   readonly values: readonly string[]
 }
 
-/** `writer` is the id of the savepoint in which the ack was written. */
+/** The values that identify an ack. `writer` is the id of the transaction or savepoint that wrote it. */
 const COLUMNS = ['queue', 'id', 'token', 'writer', 'xact', 'server_start']
 
-/** Reads through `via` if that is given, and otherwise on a connection of the backend. */
+/**
+ * Returns the state of each ack. Queries through the transaction `via` if it is given, and otherwise on one of the
+ * backend's connections.
+ */
 export async function readStates(
   database: Database,
   acks: readonly WrittenAck[],
@@ -32,7 +36,10 @@ export async function readStates(
   return JSON.parse(states as string)
 }
 
-/** After a crash or a failover, the server gives the id of a lost transaction to another. So a commit counts only if the rows agree. */
+/**
+ * The SQL expression for the state of the ack `r`. After a crash or a failover, the server reuses the ids of lost
+ * transactions. So a transaction counts as committed only if the tables agree.
+ */
 function stateIn(schema: string): string {
   return `CASE ${schema}.status_of(r.writer::xid8) WHEN 'open' THEN 'open' WHEN 'rolled-back' THEN 'rolled-back' ELSE CASE
     WHEN NOT pg_visible_in_snapshot(r.xact::xid8, pg_current_snapshot()) THEN 'open'

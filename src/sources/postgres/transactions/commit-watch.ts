@@ -1,8 +1,12 @@
 /**
- * Waits for the transactions in which this process has enqueued, and has their entries taken over after the commit.
+ * Polls the user's transactions in which this process has enqueued or cancelled messages. When one ends, `Within`
+ * applies the inbox, which wakes the consumers.
  *
- * A `NOTIFY` in each transaction would do the same. But such a commit holds a lock of the whole server while it waits for the disk.
- * This process may exit right after the commit, so it announces its open transactions. When it falls silent, the consumers claim.
+ * A `NOTIFY` in each transaction would be simpler, but such a commit holds a server-wide lock while it waits for the
+ * disk.
+ *
+ * This process may exit right after the commit. So it keeps announcing its open transactions to the other processes,
+ * whose consumers claim when the announcements stop.
  */
 import { inBackground } from '../../../contract/runtime/background.ts'
 import { REAL_CLOCK, sleep } from '../../../contract/runtime/clock.ts'
@@ -12,7 +16,10 @@ const MIN_WAIT_MS = 10
 const MAX_WAIT_MS = 250
 const ANNOUNCE_EVERY_MS = 100
 const SILENCE_MS = 400
-/** After so long the pool may have to connect. The caller waits for that only briefly, because it may hold the last connection. */
+/**
+ * After this long without an announcement, the pool may have to connect first. `add()` then waits for the announcement,
+ * but only briefly, because the user's transaction may hold the pool's last connection.
+ */
 const COLD_AFTER_MS = 5_000
 const CONNECT_WAIT_MS = 100
 
@@ -63,7 +70,7 @@ export class CommitWatch {
     while (this.#open.size > 0) {
       await sleep(REAL_CLOCK, this.#waitMs, { unref: true })
       this.#waitMs = Math.min(2 * this.#waitMs, MAX_WAIT_MS)
-      // After an error, the slow poll of the consumers finds the entries.
+      // Stop watching after an error. The consumers' slow poll then finds the inbox entries.
       if (this.#open.size > 0) await this.#check().catch(() => this.stop())
     }
     this.#isWatching = false

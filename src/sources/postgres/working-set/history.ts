@@ -1,3 +1,8 @@
+/**
+ * The `history` of a working set: reads finished messages from the snapshot, and collects the new ones for the change.
+ * The shared queue logic uses it as its `HistoryStore`.
+ */
+
 import type { StoredFinished } from '../../../contract/driver/driver.ts'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.ts'
 import { type Encode, type Fields, fromBase64, fromText, toText } from './rows.ts'
@@ -5,7 +10,7 @@ import type { ListName, LoadedList, Wants } from './snapshot.ts'
 import type { QueueState } from './state.ts'
 import { GROWTH } from './window.ts'
 
-/** As `read_history` in `sql/load.ts` sends it. */
+/** A finished message, as the SQL function `read_history` in `sql/load.ts` returns it. */
 type FinishedRow = readonly [
   ...[number: number, id: string, key: string | null, state: StoredFinished['state'], endedAt: number],
   ...[details: string, payload: string, result: string | null],
@@ -17,16 +22,16 @@ interface Reader {
 }
 
 const OLDEST: ListName = { list: 'oldestFinished' }
-/** How many of the oldest instants a snapshot reads at first. */
+/** How many end times of the oldest finished messages the first load reads. */
 const FIRST_READ = 101
 
-/** The history of a queue, as far as a snapshot has it, with the messages that the operations have added. */
+/** The loaded part of a queue's history, plus the messages that the operations have added. */
 export class LoadedHistory implements HistoryStore {
   readonly state: QueueState
   readonly reader: Reader
-  /** The number of the last deleted message. */
+  /** The sequence number of the last message that was deleted from the history. */
   deleted: number
-  /** The server must count or delete messages, to bring the history within `maxBytes`. */
+  /** Whether the server must measure or delete messages to bring the history within `maxBytes`. */
   needsTrim = false
   readonly #added: StoredFinished[] = []
 
@@ -70,13 +75,16 @@ export class LoadedHistory implements HistoryStore {
     this.deleted += 1
   }
 
-  /** Only the server knows the sizes. It trims with each change that adds a message or sets `needsTrim`. */
+  /**
+   * Only sets `needsTrim`, because only the server knows the sizes. It trims after each change that adds a message or
+   * has that flag.
+   */
   trimToBytes(): boolean {
     this.needsTrim = this.state.mayExceedMaxBytes
     return this.needsTrim
   }
 
-  /** The server gives these rows their numbers and the time of their end. */
+  /** Returns the rows to insert. The server assigns their sequence numbers and end times. */
   newRows(encode: Encode): Fields[] | undefined {
     if (this.#added.length === 0) return undefined
     return this.#added.map(({ number, id, key, state, endedAt: _, bytes, result, ...details }) => ({

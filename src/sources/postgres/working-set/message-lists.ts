@@ -1,3 +1,8 @@
+/**
+ * Serves the sorted lists of messages, such as the ready or the delayed ones, to the operations of an `ExactSet`. Each
+ * list is a `Window` on the rows in the snapshot.
+ */
+
 import { NO_KEY } from '../../lifecycle/key-queues.ts'
 import { type Message, NEVER } from '../../lifecycle/message.ts'
 import {
@@ -31,7 +36,7 @@ const ORDERS: Readonly<Partial<Record<ListName['list'], Order<Message>>>> = {
   due: { compare: byDueAt, includes: ({ dueAt }: Message) => dueAt !== NEVER },
 } satisfies Record<MessageList, unknown>
 
-/** The lists of messages that a snapshot has. */
+/** The lists of messages that a snapshot has loaded, kept up to date while operations move messages. */
 export class MessageLists {
   readonly queue: WorkingSet
   readonly #windows = new Map<string, Window<Message>>()
@@ -49,7 +54,10 @@ export class MessageLists {
     }
   }
 
-  /** If the snapshot lacks the list, the next one gets its first `limit` messages. */
+  /**
+   * Returns a loaded list. If it is not loaded, records a miss, so that the next snapshot has its first `limit`
+   * messages.
+   */
   windowOf(name: ListName, limit: number): Window<Message> | undefined {
     const window = this.#windows.get(idOfList(name))
     if (!window) this.queue.miss().addList(name, limit)

@@ -6,25 +6,29 @@ export interface Order<T> {
   includes(item: T): boolean
 }
 
-/** If operations use up the items of a list, the next read takes so many times as many. */
+/** If operations use up the loaded items of a list, the next load reads this many times as many. */
 export const GROWTH = 8
 
 /**
- * The first items of a long list in the table, kept up to date while operations change them.
+ * The loaded first items of a long sorted list in the database, kept in order while operations change them. An exact
+ * set uses one window for each list of messages or keys.
  *
- * The window ends at the position of the last item that was read. An item that moves behind that end leaves the window, because
- * unread items may stand before it.
+ * The window ends at the position of the last loaded item. An item that moves past that end leaves the window, because
+ * items that are not loaded may come before it.
  */
 export class Window<T extends object> {
   readonly order: Order<T>
   readonly readMore: (limit: number) => void
-  /** `undefined` if the window has the whole list. */
+  /** The last loaded item, or `undefined` if the window holds the whole list. */
   readonly end: T | undefined
   readonly #items: SortedList<T>
   readonly #members = new Set<T>()
   readonly #read: number
 
-  /** `readMore` gets the length that the window should have had. */
+  /**
+   * `readMore` is called if an operation needs items past the end. It gets the number of items that the next load
+   * should read.
+   */
   constructor(order: Order<T>, items: readonly T[], end: T | undefined, readMore: (limit: number) => void) {
     this.order = order
     this.readMore = readMore

@@ -3,15 +3,15 @@ import { expect, it } from 'vitest'
 import { workOn } from '../../support/diagnosis/shop.ts'
 import { refusal } from '../../support/http/client.ts'
 import { operatorOf, storeOf } from '../../support/http/routes/operator.ts'
-import { range, viewOf } from '../../support/workflow/world.ts'
+import { DAY, range, untilStep, viewOf } from '../../support/workflow/world.ts'
 
 const PAGE = '/workflows/imports/failed-inputs?id=r&step=rows'
 
-/** The run `r` sends its rows, reports, and throws if rows have failed. */
+/** The run `r` sends its rows, reports, and throws if rows have failed. It never checks its messages, so each value must come in a report. */
 async function startImport(rows: readonly unknown[]) {
   const backend = storeOf('memory')
   const save = new Task('save', { backend, maxDeliveries: 1 })
-  const imports = workOn(new Workflow('imports', { backend }), async (run) => {
+  const imports = workOn(new Workflow('imports', { backend, checkMs: DAY }), async (run) => {
     const ends = await run.mapSettled('rows', save, rows)
     await run.do('report', () => {})
     if (ends.some(({ state }) => state !== 'done')) throw new Error('some rows have failed')
@@ -41,6 +41,8 @@ it('a later page reads neither the earlier reports nor all the later ones', asyn
 
 it('lists the inputs that a worker has failed over HTTP, and retries them', async () => {
   const { backend, imports } = await startImport([{ name: 'ada' }, { name: 'bob' }])
+  // The routes must not open the queue before it has its settings. They would not know that the first attempt is the last.
+  await untilStep(imports, 'rows')
   const { ask, call } = operatorOf(backend)
   const settle = async (verb: string, more = {}) => {
     const { token } = await ask('/queues/save/receive', { timeoutMs: 10_000 })

@@ -165,7 +165,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     this.#release(value)
     await this.#releaseInFlight(undefined)
     throw new PipelineError(
-      'stream.pipeline() does not tell a waiting flow of an abort or a failed writer, so messages would stay claimed. ' +
+      'stream.pipeline() does not notify an idle flow when the pipeline is aborted or its writer fails, so messages would stay claimed. ' +
         'Pass toReadable(flow) instead of the flow',
     )
   }

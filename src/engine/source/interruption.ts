@@ -40,8 +40,8 @@ export class Interruption {
     await clock.yieldToEventLoop()
     const error = new CancelledError('unfinished')
     error.message =
-      `a signal has ended runWorker, and so stopped the source of queue ${describeName(queue)}, whose work may be unfinished. ` +
-      'For a quiet end, pass gracefulShutdown() to that source'
+      `a signal shut down runWorker, which also stopped the source of queue ${describeName(queue)}. That source's work may be unfinished. ` +
+      'To stop without this error, pass gracefulShutdown() to that source'
     error.stack = String(error)
     throw error
   }

@@ -50,5 +50,5 @@ function checked(items: unknown, operator: string | undefined): Items<unknown> {
   if (items instanceof Uint8Array) return refuse('bytes, each of which would be a part. Return their rows or chunks')
   if (isObject && (Symbol.asyncIterator in items || Symbol.iterator in items)) return items as Items<unknown>
   if (!(isObject && 'subscribe' in items)) return refuse(describeValue(items))
-  return refuse('an Observable, which cannot wait for room. Return lastValueFrom(items.pipe(toArray()))')
+  return refuse('an Observable, which has no backpressure. Return lastValueFrom(items.pipe(toArray()))')
 }

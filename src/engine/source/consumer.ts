@@ -1,21 +1,23 @@
 /**
- * One consumer of a queue, from its first claim to its last settlement. This file puts its parts together:
+ * One consumer of a queue: it claims messages, hands them to its readers, and shuts down gracefully. `Scope.start`
+ * creates a consumer for each source of a flow, and `receive.ts` creates one for a single message. This file connects
+ * these parts:
  *
- *   claim-loop.ts             claims as many messages as the readers want, and waits in `waiter.ts` when there are none
- *   throttles.ts              lets operators hold claims back
- *   skip-list.ts              leaves the messages of full keys in the store
- *   claim-calls.ts            the claims on their way to the store
+ *   claim-loop.ts             claims as many messages as the readers request, and sleeps in `waiter.ts` if none are ready
+ *   throttles.ts              lets operators limit the claims
+ *   skip-list.ts              asks the store to skip the keys for which a step has no capacity
+ *   claim-calls.ts            sends the claim requests to the store
  *   inbox.ts                  decodes the granted messages, and delivers them to the readers
- *   quarantine.ts             lets a message run alone that may kill its process
- *   ../claim/held-claim.ts   one claim, from its grant to its end
- *   ../claim/renewals.ts     renews the leases of held claims
- *   until.ts, drain.ts        end a source whose queue is empty
- *   stalls.ts                 notices messages that stay unsettled
- *   source-meter.ts           tells the reports of a sink what the consumer does
- *   stopping.ts               lets handlers finish, then releases the other messages
- *   ../claim/settled-work.ts ends the work on messages that are settled already
- *   scope.ts                  the consumers behind one sink
- *   tail.ts                   what follows their handler, for which a stop waits too
+ *   quarantine.ts             runs a message alone if it may have crashed a worker
+ *   ../claim/held-claim.ts    holds the state of one claim
+ *   ../claim/renewals.ts      renews the leases of held claims
+ *   until.ts, drain.ts        end a source when its queue is empty
+ *   stalls.ts                 warns about messages that stay unsettled
+ *   source-meter.ts           measures the consumer for the sink's reports
+ *   stopping.ts               runs a shutdown: lets handlers finish, then releases the other messages
+ *   ../claim/settled-work.ts  tracks the work that continues after a message was settled
+ *   scope.ts                  groups all consumers of one sink
+ *   tail.ts                   tracks the operators downstream of a handler, for which a shutdown also waits
  */
 
 import type { Hint } from '../../contract/driver/driver.ts'
@@ -53,22 +55,22 @@ import { Until } from './until.ts'
 import { Waiter } from './waiter.ts'
 import { Workload } from './workload.ts'
 
-/** The settings that a consumer takes from the flow behind it. */
+/** The settings that a consumer takes from the operators and the sink downstream of it. */
 export interface Downstream {
-  /** Ends the source together with the others of this drain. */
+  /** Coordinates the sources of a `drain`, so that they end together when all their queues are empty. */
   readonly drain?: Drain | undefined
-  /** Ends the source at the first claim that grants less than it wants, whatever the queue holds. */
+  /** Ends the source as soon as a claim returns fewer messages than requested, even if the queue is not empty. */
   readonly triesOnce?: boolean
   readonly throttles?: readonly ClaimThrottle[]
-  /** How many lanes take the messages side by side, and need no order. Default 1. */
+  /** How many messages the downstream step processes concurrently, in any order. Default 1. */
   readonly lanes?: number
   readonly onFailure?: ((failure: Failure) => void) | undefined
   /** The sink was stopped before this consumer began, so it claims nothing. */
   readonly isStopped?: boolean
   readonly meter?: Meter | undefined
-  /** No `outlastOutages` stands between the source and its handler. */
+  /** `true` if there is no `outlastOutages` operator between the source and its handler. */
   readonly lacksOutagePolicy?: boolean
-  /** Whether a handler is at work for any source of the flow. */
+  /** Whether a handler is running for any source of the flow. */
   readonly hasHandlers?: () => boolean
 }
 
@@ -88,7 +90,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** Resolves when the consumer holds nothing any more, and the work on its settled messages has ended. */
   readonly closed = this.#closed.promise
   readonly #ended = Promise.withResolvers<void>()
-  /** Resolves when the readers get their end. Work on settled messages may continue after that. */
+  /** Resolves when the readers' stream completes or fails. Work on settled messages may continue after that. */
   readonly ended = this.#ended.promise
   #stopping: Stopping | undefined
   /** Makes the error for pending `next()` calls. */
@@ -125,7 +127,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     })
     queue.hints.join(this)
     const { signal } = options
-    // After the readers have left, an abort still cancels their work, but makes no error.
+    // If the readers have already unsubscribed, an abort still cancels their work, but raises no error.
     const error = (cancelled: Error): unknown =>
       workload.settled.reading.closed ? undefined : asOrdinaryEnd(cancelled)
     this.forgetSignal = onAbort(signal, () => void this.stop({ reason: signal?.reason, error }))
@@ -135,12 +137,12 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.context.workload.isOpen
   }
 
-  /** The consumer will close within the bounds of its stop. */
+  /** `true` while a shutdown with a deadline is in progress, so that `closed` is certain to resolve soon. */
   get isStopping(): boolean {
     return !this.isOpen && !this.#isClosed && (!this.#isReleased || this.context.workload.settled.isCancelled)
   }
 
-  /** A stop has come before the end of the flow. */
+  /** `true` if the consumer was shut down before its flow ended by itself. */
   get wasStopped(): boolean {
     return this.#wasStopped
   }
@@ -154,12 +156,12 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.#calls.wasAnswered
   }
 
-  /** `undefined` until the consumer stops. */
+  /** When the grace period of the shutdown ends. `undefined` until the consumer stops. */
   get graceEndsAt(): number | undefined {
     return this.#graceEndsAt
   }
 
-  /** When the grace of such a stop would end, if the stop began now. */
+  /** Returns when the grace period would end if a shutdown with these options began now. */
   graceEndOf({ drainMs, graceMs }: StopOptions): number {
     const { queue, options } = this.context
     return queue.clock.now() + (drainMs ?? options.drainMs) + (graceMs ?? options.graceMs)
@@ -182,12 +184,13 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.stop({ isEnd: true })
   }
 
-  /** A second call can only shorten the first. */
+  /** Begins a graceful shutdown. A second call can shorten the deadlines of the first, but cannot extend them. */
   stop(options: StopOptions): Promise<Released> {
     const { waiter } = this.#calls
     const { settled } = this.context.workload
     this.#error ??= options.error
-    // The first cancel after an end has its own deadline.
+    // Compute the deadline at the first stop. Compute it again if the flow had ended normally, and this is the first
+    // cancel to reach the remaining work on its settled messages.
     if (!this.#stopping || (!options.isEnd && !settled.isCancelled && !settled.isEmpty)) {
       this.#wasStopped = !options.isEnd
       this.#graceEndsAt = this.graceEndOf(options)
@@ -245,12 +248,16 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.#calls.isClaiming ? 'claiming' : 'idle'
   }
 
-  /** The consumer stays open for the work on its settled messages, so that each cancel still reaches that work. */
+  /**
+   * Closes the consumer after all its messages are settled or released. It first waits for any work on settled
+   * messages, so that a later cancel can still abort that work.
+   */
   async #onReleased(cancelled: CancelledError): Promise<void> {
     const { workload, queue } = this.context
     this.#isReleased = true
     if (!workload.settled.isEmpty) {
-      // A completion lets operators pass on what they hold, but an error would drop that.
+      // Complete the stream early, so that operators emit what they have buffered. An error must wait, because it would
+      // make them drop those values.
       if (!this.#error) this.#endReaders(cancelled)
       await queue.clock.yieldToEventLoop()
       await workload.settled.whenIdle()
@@ -277,7 +284,10 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   }
 }
 
-/** A handler may throw anything, also a proxy that throws at each access. */
+/**
+ * Whether the error indicates that a service is down. Never throws, although a handler may throw anything, even a proxy
+ * that throws on every access.
+ */
 function hasSymptom(error: unknown): boolean {
   try {
     return symptomOf(error) !== undefined

@@ -1,9 +1,13 @@
 /**
- * A sink's `drainMs` replaces that of its sources. But `...gracefulShutdown()` spreads a default into the sink's options, and a default must
- * not cut the `drainMs` that the user has given to a source.
+ * Decides whether the sink's or the source's `drainMs` applies. The sink's value normally wins. But
+ * `...gracefulShutdown()` spreads a default into the sink's options, and that default must not shorten a `drainMs` that
+ * the user has set on a source.
  */
 
-/** A symbol, because it survives a spread, and is no option. */
+/**
+ * The key under which options record their default `drainMs`. A symbol survives a spread, and is not taken for an
+ * option.
+ */
 export const DEFAULT_DRAIN = Symbol('default drainMs')
 
 interface Drain {
@@ -11,7 +15,7 @@ interface Drain {
   readonly [DEFAULT_DRAIN]?: number
 }
 
-/** Returns `undefined` if the sink leaves the time to its source. */
+/** Returns the `drainMs` that overrides the source's own, or `undefined` if the sink sets none. */
 export function drainMsOf(sink: Drain, source: Drain): number | undefined {
   const { drainMs } = sink
   return drainMs !== undefined && drainMs === sink[DEFAULT_DRAIN] ? Math.max(drainMs, source.drainMs ?? 0) : drainMs

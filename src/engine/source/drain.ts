@@ -1,19 +1,20 @@
 /**
- * Stops the sources of one flow together, when all their queues are empty.
+ * Stops all sources of a flow together once all their queues are empty, for the sink `drain`. Each consumer's `Until`
+ * reports here when its queue is empty.
  *
- * A handler may enqueue into a queue of the flow that was found empty before. So a finding counts only if no delivery has
- * ended since its claim went out.
+ * A handler may enqueue into a queue that was already found empty. So an "empty" reply counts only if no delivery has
+ * ended since its claim request was sent.
  */
 import type { Waiter } from './waiter.ts'
 
 interface Member {
   readonly stop: () => void
-  /** The number of endings when the claim went out that has found the queue empty. */
+  /** The value of `#endings` when the claim request that found the queue empty was sent. */
   foundEmptyAt: number | undefined
 }
 
 export class Drain {
-  /** The open consumers, by the waiters of their claim loops. */
+  /** The open consumers, keyed by the `Waiter` of their claim loop. */
   readonly #members = new Map<Waiter, Member>()
   #endings = 0
 
@@ -29,13 +30,18 @@ export class Drain {
     this.#endings += 1
   }
 
-  /** A consumer claims again, so its queue may have messages. Returns the number to pass to `onEmpty`. */
+  /**
+   * Call it before each claim request. Forgets that the queue was empty, and returns the number to pass to `onEmpty`.
+   */
   onClaim(waiter: Waiter): number {
     this.#note(waiter, undefined)
     return this.#endings
   }
 
-  /** Stops all consumers, or wakes those whose findings are out of date. Returns true when this consumer is one of them. */
+  /**
+   * Records that a consumer's queue is empty. Once all consumers have reported that, stops them, or wakes those whose
+   * report is out of date. Returns `true` if the calling consumer must claim again.
+   */
   onEmpty(waiter: Waiter, endingsBefore: number): boolean {
     this.#note(waiter, endingsBefore)
     const members = [...this.#members]

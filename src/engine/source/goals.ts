@@ -1,12 +1,16 @@
 /**
- * The queues that a flow was asked to finish, by `until` or by `drain`. A signal that comes before their end leaves the flow unfinished.
+ * Tracks which queues a flow was asked to finish, by the option `until` or the sink `drain`, and whether it has
+ * finished them. `Scope.isUnfinished` uses this to make a sink reject if a signal stops it too early.
  */
 
 import type { SourceOptions } from '../../contract/api/queue.ts'
 import { CancelledError } from '../../contract/errors/errors.ts'
 import type { Consumer } from './consumer.ts'
 
-/** Ends the operators at a cut. It does not say that a signal has come, because `source.stop()` may cause a cut too. */
+/**
+ * The error that ends RxJS operators when a shutdown cuts them off. It does not imply that a signal has aborted,
+ * because `source.stop()` can cause it too.
+ */
 export class CutError extends CancelledError {}
 
 export class Goals {
@@ -16,12 +20,18 @@ export class Goals {
     return this.#byQueue.values().every(({ isReached }) => isReached)
   }
 
-  /** A flow that empties a queue again and again is a service that polls. So only its first round counts. */
+  /**
+   * Registers the goal of a source. A flow that empties a queue repeatedly is a polling service, so only its first
+   * round counts, unless `until` is `'idle'`.
+   */
   add(queue: string, until: SourceOptions['until']): void {
     if (until === 'idle' || (until && !this.#byQueue.has(queue))) this.#byQueue.set(queue, { isReached: false })
   }
 
-  /** A consumer reaches only the goal of its start. After a `switchMap`, its queue may have a later one by its end. */
+  /**
+   * Marks the queue's current goal as reached when the consumer ends by itself. The goal is looked up now, because a
+   * `switchMap` may register a newer goal before this consumer closes.
+   */
   follow(queue: string, consumer: Pick<Consumer<unknown>, 'closed' | 'wasStopped'>): void {
     const goal = this.#byQueue.get(queue)
     void consumer.closed.then(() => {
@@ -30,7 +40,7 @@ export class Goals {
   }
 }
 
-/** Lets a sink whose signal has already aborted know of an `until`, without starting its flow. */
+/** The flows that have an `until`. A sink whose signal has already aborted can look here without starting its flow. */
 const flowsWithGoal = new WeakSet<object>()
 
 export function markGoal<F extends object>(flow: F, hasGoal: boolean): F {

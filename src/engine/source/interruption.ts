@@ -1,8 +1,10 @@
 /**
- * The error of a flow that the end of the last `runWorker` has stopped, although the flow may have an end of its own, such as a `break`
- * or a `take`. Its next statement would take the work for done.
+ * Creates the error for a flow that was stopped as a side effect, when a signal shut down the last `runWorker`. Such a
+ * flow may have its own way to end, such as a `break` or a `take`. If it completed normally, the code after it would
+ * assume that the work was done.
  *
- * Such a program has passed no signal, so it may not catch the error, which then ends the process. So the error comes last.
+ * The program passed no signal to that flow, so it may not catch the error, which would then terminate the process. The
+ * error is therefore thrown only after the other shutdowns have finished.
  */
 
 import { CancelledError } from '../../contract/errors/errors.ts'
@@ -10,12 +12,18 @@ import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
 import { describeName } from '../../contract/text/safe-text.ts'
 import { whenStopsHaveEnded } from './stopping.ts'
 
-/** Not without a bound, because the flow may run in a handler of a script that it waits for. */
+/**
+ * The longest wait for other work before the error is thrown. Without a limit, a flow that runs inside a handler of
+ * that work would deadlock.
+ */
 const FINISH_MS = 10_000
 
 const finishing = new WeakMap<Clock, Set<Promise<unknown>>>()
 
-/** Holds the error back until some work has `ended` that needs no further signal, such as a script or a sink that stops. */
+/**
+ * Delays any interruption error until `ended` resolves. Use it for work that ends without a further signal, such as a
+ * source with `until` or a sink that is already shutting down.
+ */
 export function letFinish(clock: Clock, ended: Promise<unknown>): void {
   const all = finishing.get(clock) ?? new Set()
   if (all.has(ended)) return
@@ -36,7 +44,7 @@ export class Interruption {
     const { queue, clock } = this
     await whenStopsHaveEnded(clock)
     await waitAtMost(clock, FINISH_MS, Promise.all(finishing.get(clock) ?? []))
-    // The statements after those workers come first.
+    // Let the code that awaits those workers run before the error is thrown.
     await clock.yieldToEventLoop()
     const error = new CancelledError('unfinished')
     error.message =

@@ -1,7 +1,8 @@
 /**
- * Bounds the unsettled deliveries of a loop, which may ask for the next one without settling the last.
+ * Limits how many unsettled deliveries a `for await` loop may hold, because a loop can request the next delivery
+ * without settling the previous one.
  *
- * A source with `credit` has a bound of its own. All other sources of the loop share one.
+ * A source with the option `credit` has its own limit. All other sources of the loop share the default limit.
  */
 import { YoungSet } from '../async/young-set.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
@@ -21,14 +22,17 @@ export class LoopCredit {
     return own
   }
 
-  /** The loop was left. It fails its deliveries before it stops its consumers, and a stage must claim nothing meanwhile. */
+  /**
+   * Blocks all further claims when the loop exits. The loop fails its deliveries before it stops its consumers, and a
+   * stage must not claim anything in between.
+   */
   close(): void {
     for (const credit of [this.#shared, ...this.#own]) credit.isClosed = true
   }
 
-  /** The loop asks for a value, and has left so many deliveries unsettled. */
+  /** Call it when the loop requests a value. `unsettled` is the number of deliveries that it has not settled yet. */
   onNext(unsettled: number): void {
-    // A loop that settles each batch gets it whole, however large it is.
+    // Lift the default limit while everything is settled, so that the loop can receive a batch of any size.
     this.#shared.setWaived(unsettled === 0)
     for (const credit of [this.#shared, ...this.#own]) if (unsettled >= credit.limit) credit.warnIfUsedUp()
   }

@@ -1,5 +1,6 @@
 /**
- * The consumers of one scope. `repeat` and `switchMap` start one in each round, so a closed consumer leaves only its counts behind.
+ * The set of consumers that belong to one `Scope`, with their combined summary. `repeat` and `switchMap` start a new
+ * consumer in each round, so closed consumers are held only weakly, and their counts are added to a total.
  */
 import type { Summary } from '../../contract/monitoring/events.ts'
 import { addUp, NOTHING_DONE } from '../observe/reporter.ts'
@@ -13,7 +14,10 @@ type Member = Pick<
 
 export class Members {
   readonly #open = new Set<Member>()
-  /** An operator may still hold one of their acked messages, and a cancel must reach the work on that message. */
+  /**
+   * Closed consumers stay reachable, because an operator may still hold one of their acked messages, and a cancel must
+   * be able to abort the work on it.
+   */
   readonly #closed = new WeakList<Member>()
   #ofClosed = { summary: NOTHING_DONE, graceEndsAt: 0, wasStopped: false, hasSettled: false }
 
@@ -21,7 +25,7 @@ export class Members {
     return [...this.#open]
   }
 
-  /** Also the closed consumers that something still refers to. */
+  /** The open consumers, and the closed ones that have not been garbage-collected. */
   get all(): Member[] {
     return [...this.#closed, ...this.#open]
   }

@@ -1,15 +1,17 @@
 /**
- * Lets a message run alone after it has lost its lease twice.
+ * Runs a message alone after it has lost its lease twice, because it may be crashing its workers. The `Inbox` sends
+ * such "suspects" here.
  *
- * A message that kills its process ends the leases of all its neighbours too, and each of them counts an attempt. Nobody can tell
- * which one it was. When each suspect runs alone, only the message at fault becomes a dead letter. A flow with batches would crawl that
- * way, so its suspects first run in groups, and alone only after a third crash or in their last attempt.
+ * When a message kills its process, all other messages of that process lose their leases and an attempt too, and nobody
+ * can tell which one was at fault. If each suspect runs alone, only the guilty message becomes a dead letter. That
+ * would be too slow for a flow with batches. There, suspects first run in groups, and run alone only after a third
+ * crash or in their last attempt.
  *
- * A crash ends the leases of all queues, so the consumers of a process run one group at a time. A second group goes back to its queue
- * without an attempt. It must not wait in the worker, where the crash would cost it one.
+ * A crash affects all queues of a process, so its consumers run only one group at a time. A second group is requeued
+ * without counting an attempt. If it waited in the worker, a crash would cost it an attempt.
  *
- * A call that ends with its process alive clears the suspicion: see `StoreClaim.onSurvived`. Otherwise a message that waits out an
- * outage would empty all lanes at each return, for a day.
+ * A call that ends without a crash clears the suspicion: see `StoreClaim.onSurvived`. Otherwise a suspect that waits
+ * out an outage would empty all lanes each time it returns, for a day.
  */
 
 import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
@@ -19,20 +21,29 @@ import type { HeldClaim } from '../claim/held-claim.ts'
 import type { StoreClaim } from '../claim/store-claim.ts'
 import type { Claimant } from './throttles.ts'
 
-/** One lost lease is a deploy or a crash for another reason, and must not slow a worker down. */
+/**
+ * A message is a suspect after this many lost leases. A single lost lease usually comes from a deploy or an unrelated
+ * crash, and must not slow a worker down.
+ */
 export const LOST_LEASES = 2
 
-/** The square root of a large batch, which makes the fewest calls for two rounds. */
+/**
+ * The most suspects that run together. It is about the square root of a large batch, which minimises the calls over two
+ * rounds: first in groups, then alone.
+ */
 const GROUP = 32
 
-/** How long a second suspect of a process waits in its queue. */
+/** How long a suspect waits in its queue while another consumer of this process is running suspects. */
 export const YIELD_MS = 5_000
 
 export function isSuspect({ claim }: Pick<HeldClaim, 'claim'>): boolean {
   return (claim.lostLeases ?? 0) >= LOST_LEASES
 }
 
-/** The group that a process runs now. A process has one real clock, and each test in virtual time has its own. */
+/**
+ * The group of suspects that this process is running. The key is the clock, because a process has one real clock, while
+ * each test in virtual time has its own.
+ */
 export const suspects = new WeakMap<Clock, readonly StoreClaim[]>()
 
 export class Quarantine {
@@ -40,7 +51,10 @@ export class Quarantine {
   readonly claimant: Claimant
   #room = Number.POSITIVE_INFINITY
   #ended: PromiseWithResolvers<void> | undefined
-  /** A running group that has room for more. A stage claims for few lanes at once, so several claims may fill one group. */
+  /**
+   * A running group that can still take more suspects. A stage claims only a few messages at once, so several claim
+   * requests may fill one group.
+   */
   #open: StoreClaim[] = []
 
   constructor(context: ClaimContext, claimant: Claimant) {
@@ -53,7 +67,10 @@ export class Quarantine {
     return this.#room
   }
 
-  /** Whether another consumer of this process has a suspect. One whose lease is over has nothing to lose. */
+  /**
+   * Whether another consumer of this process is running suspects. Suspects that are stuck, or whose lease has expired,
+   * do not count.
+   */
   get mustYield(): boolean {
     const group = suspects.get(this.context.queue.clock) ?? []
     return group !== this.#open && group.some((each) => !each.isLeaseOverdue && !this.#isStuck(each))
@@ -64,13 +81,13 @@ export class Quarantine {
     return granted.findIndex((held) => this.#open.length > 0 || isSuspect(held))
   }
 
-  /** Returns the first of these messages, as many as may share a crash. */
+  /** Returns the leading messages that may run together as one group, and always at least one. */
   takeGroup(granted: readonly StoreClaim[]): readonly StoreClaim[] {
     const end = granted.findIndex((held, index) => this.#open.length + index === GROUP || !this.#mayShare(held))
     return end < 0 ? granted : granted.slice(0, Math.max(1, end))
   }
 
-  /** A claim has granted no suspect. */
+  /** Lifts the limit on the size of claim requests. Call it when a reply contains no suspect. */
   lift(): void {
     if (this.#room > 0 && this.#open.length === 0) this.#room = Number.POSITIVE_INFINITY
   }
@@ -82,8 +99,9 @@ export class Quarantine {
   }
 
   /**
-   * Delivers messages when all work outside their group has ended. Unless the group has room for more, resolves only when it has ended
-   * too. A stuck message keeps its lane for a day, but must not keep the other lanes empty for so long.
+   * Waits until all work outside the group has ended, and then calls `deliver`. If the group can take no more members,
+   * also waits until the group has ended. Stuck messages are not awaited: a stuck message may occupy its own lane for a
+   * day, but must not keep the other lanes empty for that long.
    */
   async run(members: readonly StoreClaim[], deliver: () => Promise<void>): Promise<void> {
     const { workload, reporter, queue } = this.context
@@ -111,7 +129,7 @@ export class Quarantine {
     if (hasRoom && !this.#haveEnded(group)) this.#open = group
     else this.#close(group)
     this.#setFull(false)
-    // Suspects come in rows. A full claim would have to release all but one group, each time.
+    // The next messages are probably suspects too. Claim only one group, or the rest would have to be released again.
     this.#room = mayShare ? GROUP - this.#open.length : 1
   }
 
@@ -140,7 +158,10 @@ export class Quarantine {
     return this.context.queue.clock.now() >= lease.silentAt
   }
 
-  /** Waits for handlers without limit, and otherwise for one lease: a loop may settle nothing before it gets more messages. */
+  /**
+   * Waits until `isDone()`. While no handler is running, gives up after one lease, because a loop may refuse to settle
+   * anything until it gets more messages.
+   */
   async #waitUntil(isDone: () => boolean): Promise<void> {
     const { queue, options, workload } = this.context
     const endsAt = queue.clock.now() + options.leaseMs

@@ -1,5 +1,6 @@
 /**
- * Receives one message, for `queue.receive()` and `queue.take()`. Its consumer ends when the message is settled.
+ * Receives a single message, for `queue.receive()`, `take()`, `tryReceive()` and `tryTake()`. Each call starts its own
+ * `Consumer`, which stops when the message is settled.
  */
 
 import type { ReceiveOptions } from '../../contract/api/queue.ts'
@@ -23,7 +24,7 @@ const lastTurns = new WeakMap<AbortSignal, Promise<void>>()
 interface Receiving extends ReceiveOptions {
   readonly take: boolean
   readonly leavesProcess?: boolean
-  /** Ends after one answer of the store, also when that grants nothing. */
+  /** Gives up after the store's first reply, even if that reply contains no message. */
   readonly triesOnce?: boolean
 }
 
@@ -44,7 +45,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
         codecOutage = event.error
         if (triesOnce) void consumer.stop({})
       }
-      // A worker waits out a refusal that may pass, such as a full disk. For a single try it is the answer.
+      // A worker would wait out a temporary backend error, such as a full disk. A single try rejects with it instead.
       const cause = (down as Error | undefined)?.cause
       if (triesOnce && event.type === 'reconnecting' && cause instanceof BackendError) {
         timeUp.reject(cause)
@@ -61,7 +62,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
   }
   const consumer = new Consumer<T>(queue, options, events, { triesOnce })
   const unreachable = () => {
-    // The consumer has heard nothing of an outage that began before it.
+    // The consumer gets no event for an outage that began before it started, so also ask the queue.
     const cause = down ?? queue.hints.outage
     const why = cause === undefined ? 'it has not answered yet' : describeReason(cause)
     return new BackendUnavailableError(`the backend could not be reached in time: ${why}`, { cause })
@@ -88,7 +89,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
     }
     timer?.stop()
     if (signal && !leavesProcess) await awaitTurn(signal, queue.clock)
-    // The caller gets a message whose cancel has met the claim, with an aborted signal.
+    // If the message was cancelled while it was being claimed, the caller still gets it, with an aborted signal.
     if (!value.tryReceive()) {
       if (signal?.aborted) {
         await consumer.closed
@@ -108,10 +109,10 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
 }
 
 /**
- * Lets the calls with one signal fulfil one by one, each in a task of its own.
+ * Makes `receive()` calls that share a signal fulfil one at a time, each in its own turn of the event loop.
  *
- * A race aborts its signal some ticks after the winner has fulfilled, and drops all later results. A call that fulfilled within
- * those ticks would leave a claim that the caller cannot settle.
+ * Code that races several calls aborts their signal a few microtasks after the winner has fulfilled, and ignores all
+ * later results. A second call that fulfilled in between would leave a claim that nobody settles.
  */
 function awaitTurn(signal: AbortSignal, clock: Clock): Promise<void> {
   const turn = Promise.resolve(lastTurns.get(signal)).then(() => clock.yieldToEventLoop())

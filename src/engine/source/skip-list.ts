@@ -1,7 +1,8 @@
 /**
- * The keys that the claims of one consumer skip: the full keys of all steps downstream.
+ * Builds the list of keys that one consumer's claim requests skip: the keys for which some downstream step has no
+ * capacity (`FullKeys`).
  *
- * The store sends no hint when such a key gets room, so this list resumes the claim loop.
+ * The store sends no wake-up hint when such a key regains capacity, so this class also resumes the claim loop then.
  */
 import { MAX_SKIP_KEYS } from '../../contract/settings/ceilings.ts'
 import type { ClaimContext } from '../claim/context.ts'
@@ -32,7 +33,10 @@ export class SkipList implements RoomListener {
     return keys.size > 0 ? [...keys] : undefined
   }
 
-  /** The end of a call will resume the claim loop, so a flush would only shrink the batches. */
+  /**
+   * `true` if a skipped key is only waiting for a lane. The end of a call will then resume the claim loop, so a
+   * downstream `batch` need not flush early.
+   */
   get awaitsLane(): boolean {
     return this.#awaited.some((key) => this.steps.some((step) => step.lacksLane(key)))
   }
@@ -41,7 +45,7 @@ export class SkipList implements RoomListener {
     return this.steps.some((step) => step.has(key))
   }
 
-  /** While `wait` is pending, room for one of the keys resumes the claim loop. */
+  /** Until `wait` resolves, resumes the claim loop as soon as one of these keys has capacity again. */
   async watch(keys: readonly string[], wait: Promise<void>): Promise<void> {
     this.#awaited = keys
     for (const step of this.steps) step.listen(this)

@@ -1,8 +1,10 @@
 /**
- * Tells the meter of a source what its consumer does.
+ * Measures one consumer for the sink's reports: whether its queue has a backlog, is empty, or is held back by a limit.
+ * `ClaimCalls` notifies it of each claim request and reply.
  *
- * A queue counts as empty or limited from a short reply until a full one, also while no lane wants a message. Otherwise a handler
- * that is always busy with small batches would look too slow.
+ * A queue counts as empty or limited from a reply with fewer messages than requested until the next full reply, even
+ * while no lane requests a message. Otherwise a handler that is always busy with small batches would look like the
+ * bottleneck.
  */
 import type { ClaimReply } from '../../contract/driver/driver.ts'
 import type { ClaimContext } from '../claim/context.ts'
@@ -50,14 +52,20 @@ export class SourceMeter {
     this.#update()
   }
 
-  /** If the lanes want just as many messages as the queue allows, the store never has to refuse one. */
+  /**
+   * Whether this consumer alone holds `maxClaimed` messages. If its concurrency equals that limit, the store never
+   * refuses a claim, so no reply would reveal the limit.
+   */
   #reachesMaxClaimed(granted: number): boolean {
     const { queue, workload } = this.context
     const room = (queue.settings?.limits.maxClaimed ?? Number.POSITIVE_INFINITY) - granted
     return workload.size >= room && workload.claims.filter(({ isHeld }) => isHeld).length >= room
   }
 
-  /** The store does not say which limit holds. But the settings rule out most, and a cooldown is the only one that needs none. */
+  /**
+   * Infers which limits may have held the claim back, because the store does not say. If the queue's settings explain
+   * nothing, the cause must be a `RetryAfter` cooldown, which needs no setting.
+   */
   #causesOf({ paused, nextDueMs = Number.POSITIVE_INFINITY }: ClaimReply): Limit[] {
     if (paused) return ['pause']
     const { rate, perKey, limits } = this.context.queue.settings ?? {}
@@ -74,7 +82,9 @@ export class SourceMeter {
     else this.meter.enter(this.#queue === 'limited' || this.#isDelaying ? 'limited' : undefined)
   }
 
-  /** A broker looks empty while its messages wait out a `RetryAfter`. */
+  /**
+   * `true` while messages are delayed by a `RetryAfter`. A broker looks empty during that time, but is really limited.
+   */
   get #isDelaying(): boolean {
     return this.context.queue.clock.now() < this.context.workload.cooldowns.groups.delayedUntil
   }

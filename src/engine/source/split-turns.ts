@@ -1,7 +1,9 @@
 /**
- * Lets the open splits of a pipeline with `isolateKeys` or a `bulkhead` take turns, and pauses single splits.
+ * Makes the running splits of a pipeline emit their parts round-robin, and lets a downstream step pause a single split.
+ * It is enabled by `isolateKeys` or a `bulkhead`.
  *
- * Without turns, the first split answers all requests of a `batch` in one go, and a small file gets only one row into each batch.
+ * Without it, the first split would answer all requests of a `batch` in one go, and a small file would get only one row
+ * into each batch.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
@@ -20,7 +22,7 @@ export class SplitTurns {
     this.#isEnabled = true
   }
 
-  /** Returns the function that resumes the split of this claim. */
+  /** Pauses the split of this claim. Returns the function that resumes it. */
   pause(whole: HeldClaim): () => void {
     const { promise, resolve } = Promise.withResolvers<void>()
     const pauses = this.#pauses.get(whole) ?? new Set()
@@ -31,7 +33,10 @@ export class SplitTurns {
     }
   }
 
-  /** The splits come back together. Node would let the first one fill a whole batch before it wakes the second. */
+  /**
+   * Yields to the event loop. All splits share one promise, so that they resume together. With separate promises, the
+   * first split would fill a whole batch before Node resumes the second.
+   */
   yieldToEventLoop(clock: Clock): Promise<void> {
     if (!this.#isEnabled) return clock.yieldToEventLoop()
     this.#yielding ??= clock.yieldToEventLoop().then(() => {
@@ -40,7 +45,10 @@ export class SplitTurns {
     return this.#yielding
   }
 
-  /** Resolves when the split may make its next part. Its last part is `leaving` the stage. */
+  /**
+   * Resolves when the split may make its next part: its previous part has left the stage (`leaving`), and no step
+   * pauses it.
+   */
   async awaitTurn(whole: HeldClaim, leaving: Promise<void> | undefined): Promise<void> {
     await leaving
     for (const pause of this.#pauses.get(whole) ?? []) await pause

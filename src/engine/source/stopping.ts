@@ -1,15 +1,16 @@
 /**
- * Stops a consumer. Each phase ends early when it has nothing left to wait for:
+ * Runs the graceful shutdown of one consumer, for `Consumer.stop`. Each phase ends early when it has nothing left to
+ * wait for:
  *
  *     draining ──drainMs──▶ grace ──graceMs──▶ releasing ──the store has answered──▶ closed
  *
- * While draining, handlers continue undisturbed. Then their signals abort, and during the grace they may still settle. Then the
- * engine releases the other messages, and late settlements answer `'stale'`.
+ * While draining, handlers continue undisturbed. Then their signals abort, and they may still settle their messages
+ * during the grace period. Then the engine releases the remaining messages, and later settlements return `'stale'`.
  *
- * The work on a settled message has other rules, and `../claim/settled-work.ts` ends it.
+ * Work on a message that is already settled follows other rules: see `../claim/settled-work.ts`.
  *
- * The whole stop has one deadline: 5 s after its drain and its grace. A claim may be answered just before that. The release of its
- * messages then gets only the time that is left.
+ * The whole shutdown has one deadline, 5 s after `drainMs` plus `graceMs`. If a claim request is answered just before
+ * that deadline, the release of its messages gets only the remaining time.
  */
 
 import { lacksVerb } from '../../contract/driver/whole-driver.ts'
@@ -25,9 +26,9 @@ export interface StopOptions {
   readonly graceMs?: number | undefined
   /** Why the consumer stops. It becomes the `cause` of the error that signals abort with. */
   readonly reason?: unknown
-  /** The flow needs no more messages: its queue is empty, or its readers have left. Each other stop is a cancel. */
+  /** `true` for a normal end: the queue is empty, or the readers have unsubscribed. Any other stop is a cancel. */
   readonly isEnd?: boolean
-  /** Makes the error that waiting readers get. Default: they get the end of the stream. */
+  /** Creates the error with which pending `next()` calls reject. By default, the stream just completes. */
   readonly error?: ((cancelled: Error) => unknown) | undefined
 }
 
@@ -39,7 +40,7 @@ export function noteStop(clock: Clock, closed: Promise<unknown>): void {
   void closed.then(() => stops.delete(closed))
 }
 
-/** Resolves when each consumer of the process that a cancel has stopped so far is closed. */
+/** Resolves when all consumers of the process that are currently shutting down after a cancel have closed. */
 export function whenStopsHaveEnded(clock: Clock): Promise<unknown> {
   return Promise.all(runningStops.get(clock) ?? [])
 }
@@ -81,17 +82,18 @@ export class Stopping {
     releaseNewestFirst(workload.claims.filter(({ mayGoBack, stagesPassed }) => mayGoBack && stagesPassed === 0))
     for (const claim of workload.claims) claim.resumableSplit?.onStop()
 
-    // Drain: running handlers continue undisturbed. A phase without work awaits nothing, or an abort would come a tick late.
+    // Drain: running handlers continue undisturbed. Without work, skip the `await`, which would delay the abort by a
+    // tick.
     if (this.#hasOpenWork && this.#bounds.drainMs > 0) await this.#wait('drainMs')
 
-    // Grace: their signals abort, and they may still settle.
+    // Grace period: the handlers' signals abort, but the handlers may still settle their messages.
     for (const claim of workload.claims) if (claim.isHeld) claim.abort(cancelled)
     if (this.#hasOpenWork && this.#bounds.graceMs > 0) await this.#wait('graceMs')
 
     // Release: each claim that is left goes back to its queue.
     workload.enter('releasing')
     const overdue = workload.claims.filter(({ handlers }) => handlers.isAtWork && handlers.abortReason)
-    // A blocked event loop may have used up the time. The store must get a chance to answer all the same.
+    // A blocked event loop may have used up the time, so extend the deadline to let the store confirm the releases.
     this.#deadline = Math.max(this.#deadline, this.#now + SETTLE_BOUND_MS)
     workload.settleBoundMs = () => this.#settleBoundMs
     releaseNewestFirst(workload.claims)
@@ -100,14 +102,14 @@ export class Stopping {
     const { driver, clock, backend } = this.context.queue
     const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
     if (!lacksVerb(driver, 'leave')) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
-    // The release has only now ended the stream that such a handler reads, so its grace begins late.
+    // If a handler reads a stream that only the release has ended, that handler gets its grace period now.
     this.#bounds.graceMs = Math.min(this.graceMs, this.#settleBoundMs)
     if (overdue.some(({ hasCutStream, handlers }) => hasCutStream && handlers.isAtWork)) await this.#wait('graceMs')
     for (const claim of overdue) workload.settled.giveUp(claim)
     onReleased()
   }
 
-  /** A second stop can only end sooner than the first. */
+  /** Applies the options of a second stop, which can shorten the deadlines but not extend them. */
   shorten({ drainMs, graceMs }: StopOptions): void {
     const bounds = this.#bounds
     bounds.drainMs = Math.min(bounds.drainMs, drainMs ?? bounds.drainMs)
@@ -125,7 +127,10 @@ export class Stopping {
     return this.context.queue.clock.now()
   }
 
-  /** Rounded to 10 ms, so that the releases of one tick have the same bound, and share one call. */
+  /**
+   * How long a settlement may still wait for the store. Rounded to 10 ms, so that the releases of one tick have the
+   * same timeout and can share one store call.
+   */
   get #settleBoundMs(): number {
     return Math.min(SETTLE_BOUND_MS, Math.max(0, 10 * Math.ceil((this.#deadline - this.#now) / 10)))
   }

@@ -1,9 +1,11 @@
 /**
- * A tail follows a handler: a second handler, or RxJS operators. Its values are results, whose messages are acked. So nothing
- * can go back to a queue from a tail. A stop can only wait for a tail, and warn if it must cut the tail short.
+ * Tracks a "tail": whatever runs downstream of a handler, either RxJS operators or a second handler. A tail gets
+ * results whose messages are already acked, so a shutdown cannot release them. It can only wait for the tail, and warn
+ * if it has to cut the tail off.
  *
- * A flow cannot know in advance whether a handler stands before it, because `handle` hides in a function. So each handler and each
- * row of RxJS operators has a tail, which becomes active when a handler before it begins.
+ * A flow cannot tell in advance whether a handler is upstream, because `handle()` may be called inside an RxJS
+ * operator. So every handler and every sequence of RxJS operators gets a `Tail`, which becomes active when an upstream
+ * handler starts.
  */
 
 import { sleep, waitAtMost } from '../../contract/runtime/clock.ts'
@@ -16,26 +18,31 @@ export type Origin = Pick<HeldClaim, 'queue' | 'options' | 'reporter'>
 
 export class Tail {
   readonly kind: 'handler' | 'operators'
-  /** The `tail` of its border gets the values of this one. */
+  /** The downstream scope. Its `border.tail` is the next tail, which receives the values of this one. */
   readonly scope: Scope
   /** `undefined` until the tail is active. */
   origin: Origin | undefined
-  /** A stop begins. The promise resolves when the sources of the flow have ended: with true, unless they were cut. */
+  /**
+   * Called when a shutdown begins. The promise resolves when the flow's sources have ended: with `true` if they
+   * completed, and `false` if they were cut off.
+   */
   onStop: ((sourcesCompleted: Promise<boolean>) => void) | undefined
-  /** Whether work on a result is under way. A timer is no work. */
+  /** Whether work on a result is running. Waiting for a timer does not count. */
   isAtWork: () => boolean = () => true
-  /** Whether a cut would lose a result now. */
+  /** Whether cutting the tail off now would lose a result. */
   holdsResults: () => boolean = () => true
   /** False if the handler upstream may belong to a side stream, such as the notifier of `takeUntil`. */
   surelyGetsResults: () => boolean = () => true
-  /** Whether results are about to come out, even without a completion. */
+  /** Whether the tail will emit more results by itself, even if its input does not complete. */
   isBusy: () => boolean = () => this.holdsResults()
   readonly #ended = Promise.withResolvers<void>()
   #mustWarn = false
   #wasCut = false
-  /** This tail, or one downstream, is a second handler. */
+  /** `true` if this tail, or a tail downstream, is a second handler that must be rejected with an error. */
   #isRefused = false
-  /** Each handler that has begun before this tail emits ends. The branches of a router can differ in that. */
+  /**
+   * `true` while every upstream handler emits `'ends'` (see `onHandler`). The branches of a router can differ in that.
+   */
   #getsOnlyEnds = true
 
   constructor(kind: 'handler' | 'operators', scope: Scope) {
@@ -45,8 +52,9 @@ export class Tail {
   }
 
   /**
-   * Records that a handler upstream has begun a message, so that a stop waits for this tail. A handler that emits
-   * `'ends'` says how its messages have ended. Its user then knows that the ack comes first, so a second handler may follow.
+   * Records that an upstream handler has started on a message, so that a shutdown waits for this tail. `emits` is
+   * `'ends'` if the handler emits how each message was settled, instead of its results. The user then knows that the
+   * ack comes first, so a second handler is allowed.
    */
   onHandler(origin: Origin, emits: 'ends' | 'results'): void {
     if (!this.origin || (emits === 'results' && this.#getsOnlyEnds)) this.#activate(origin, emits)
@@ -77,7 +85,10 @@ export class Tail {
     this.#ended.resolve()
   }
 
-  /** Resolves with true when the tail or `work` has ended. At `deadline` it warns, because the caller will cut the tail. */
+  /**
+   * Resolves with `true` when the tail or `work` has ended. If `deadline` comes first, warns and resolves with `false`,
+   * and the caller cuts the tail off.
+   */
   async awaitUntil(deadline: number, work: Promise<unknown> = this.#ended.promise): Promise<boolean> {
     if (!this.origin || !this.scope.tails.has(this)) return true
     const { clock } = this.origin.queue
@@ -91,7 +102,7 @@ export class Tail {
   }
 
   onCut(why: 'grace' | 'source-signal' | 'unsubscribed'): void {
-    // An unsubscribe follows each other cut.
+    // Every other kind of cut is followed by an unsubscribe, which must not be reported a second time.
     if (why !== 'unsubscribed') this.#wasCut = true
     else if (this.#wasCut) return
     // A program that asks for cuts gets the event, but no warning.
@@ -106,10 +117,13 @@ export function warnOfCut(tails: Iterable<Tail | undefined>, why: 'grace' | 'sou
   holder?.onCut(why)
 }
 
-/** No event says that an RxJS operator has finished its work. */
+/** How often `letRest` checks the operators. It must poll, because an RxJS operator does not signal that it is idle. */
 const REST_POLL_MS = 10
 
-/** Lets tails that must not complete pass on their results, as far as they do so by themselves. */
+/**
+ * Waits until the tails have emitted the results that they can emit without a completion. Returns early at `deadline`,
+ * or when `killSignal` aborts.
+ */
 export async function letRest(tails: ReadonlySet<Tail>, deadline: number, killSignal?: AbortSignal): Promise<void> {
   for (;;) {
     const clock = [...tails].find((tail) => tail.origin && tail.isBusy())?.origin?.queue.clock

@@ -1,7 +1,9 @@
 /**
- * Lets a claim loop sleep until it has a reason to claim again.
+ * Lets a `ClaimLoop` sleep until it has a reason to claim again: a wake-up hint from the store, a poll timer, or a
+ * throttle that opens.
  *
- * A hint wakes only one consumer of a queue. So a loop that was woken and does not claim must pass the hint on.
+ * A hint wakes only one consumer of a queue. So a loop that was woken but does not claim must pass the hint on to
+ * another consumer.
  */
 import type { Clock, Timer } from '../../contract/runtime/clock.ts'
 import type { AnyQueue } from '../store/open-queue.ts'
@@ -20,7 +22,7 @@ export class Waiter {
     return this.queue.clock
   }
 
-  /** Messages may be ready. */
+  /** Wakes the loop because messages may be ready. */
   wake(): void {
     this.#hasUnusedHint = true
     this.resume()
@@ -30,7 +32,7 @@ export class Waiter {
     this.#resumed?.resolve()
   }
 
-  /** A claim was answered, or has ended without an answer. */
+  /** Call it when a claim request ends. If the request did not read the store, the wake-up hint counts as unused. */
   onClaimEnded(hasRead: boolean): void {
     this.#hasUnusedHint = !hasRead
   }
@@ -41,7 +43,7 @@ export class Waiter {
   }
 
   untilThrottleOpens(): Promise<void> {
-    // A consumer without this throttle may have room for the message.
+    // This consumer cannot claim now, but another consumer may have capacity for the message.
     this.passHintOn()
     this.#resumed = Promise.withResolvers<void>()
     return this.#resumed.promise

@@ -1,9 +1,10 @@
 /**
- * The claims of one consumer, the handlers at work on them, and whether the consumer takes more.
+ * Tracks one consumer's claims and running handlers, and the phase of its shutdown:
  *
- *     open ──a stop──▶ stopping ──the grace is over──▶ releasing
+ *     open ──shutdown begins──▶ stopping ──grace period ends──▶ releasing
  *
- * A claim and its handler end separately. A claim stays in the workload until both have.
+ * A claim and its handler can end at different times, for example if the handler acks early. A claim stays in the
+ * workload until both have ended, and a shutdown waits for both.
  */
 
 import type { RetryMark } from '../../contract/driver/stored-outages.ts'
@@ -26,7 +27,7 @@ const NEXT: Readonly<Record<Phase, Phase | undefined>> = {
 export class Workload {
   readonly onEnd: () => void
   readonly settled: SettledWork
-  /** Set from the stop on: the reason with which signals abort. */
+  /** The reason with which handlers' signals abort. Set when a shutdown begins. */
   stopReason: CancelledError | undefined
   /** Set while releasing: how long a settlement that begins now may wait for the store. */
   settleBoundMs: (() => number) | undefined
@@ -34,11 +35,17 @@ export class Workload {
   expectsReturnsUntil = Number.NEGATIVE_INFINITY
   readonly #claims = new YoungSet<StoreClaim>()
   readonly cooldowns = new ConsumerCooldowns(this.#claims)
-  /** Takes a further throttle at any time. So a feature that rarely limits claims costs nothing until then. */
+  /**
+   * Lets features add a throttle to the running consumer. A feature that rarely limits claims then costs nothing until
+   * it is needed.
+   */
   claimant: Claimant | undefined
-  /** Empty unless the store keeps no marks: see `claim/limits.ts`. */
+  /**
+   * Records since when each message has been failing. Used only if the store cannot keep that itself: see
+   * `claim/limits.ts`.
+   */
   readonly retryMarks = new RecentMap<string, RetryMark>()
-  /** When a message with a worker's limits was last acked, by the store's clock. */
+  /** When this consumer last acked a message that is subject to the worker's retry limits, by the store's clock. */
   ackedAt = Number.NEGATIVE_INFINITY
   #phase: Phase = 'open'
   #live = 0
@@ -68,7 +75,7 @@ export class Workload {
     return this.#handlers > 0
   }
 
-  /** The result of a stage has not been cleaned up yet. */
+  /** `true` while the clean-up of some stage's result is pending. */
   get hasCleanUps(): boolean {
     return this.#cleanUps > 0
   }
@@ -77,7 +84,7 @@ export class Workload {
     return this.#claims.size
   }
 
-  /** A copy, in the order of the grants. */
+  /** A copy of the list of claims, in the order in which the store granted them. */
   get claims(): StoreClaim[] {
     return [...this.#claims]
   }

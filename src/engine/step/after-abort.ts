@@ -1,5 +1,7 @@
 /**
- * Decides what the work of a handler counts for once its signal has aborted: the option `afterAbort`.
+ * Implements the option `afterAbort`: decides whether the result of a function still counts if the function returns
+ * after its signal has aborted. Such a result may be incomplete, so acking it could lose work. Handlers and stages call
+ * this when their function returns or yields.
  */
 
 import type { AfterAbortOption } from '../../contract/api/handler.ts'
@@ -10,12 +12,18 @@ import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 /** The deliveries that user code has passed to `batchSignal`. */
 export const withBatchSignal = new WeakSet<object>()
 
-/** A function may have used the signal of one member for its whole batch. That is ruled out only if it took `batchSignal` instead. */
+/**
+ * Whether this delivery's abort may have cut its call short. A function may use the signal of one member for its whole
+ * batch, so that is ruled out only if it used `batchSignal` and never read this member's signal.
+ */
 export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
   return delivery.abortReason !== undefined && (delivery.isSignalRead || !withBatchSignal.has(delivery))
 }
 
-/** Call this when a handler has returned. Says whether its result counts. An abort cannot have cut code short that has read no signal. */
+/**
+ * Call it when a handler has returned. Returns whether its result counts. By default, the result of a handler that
+ * never read its signal counts, because the abort cannot have interrupted it.
+ */
 export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortOption): boolean {
   if (areVoid(deliveries)) return false
   if (afterAbort === 'keep' || !deliveries.some(mayHaveCutCall)) return true
@@ -27,17 +35,21 @@ function areVoid(deliveries: Deliveries): boolean {
   return deliveries[0]?.held.isVoid === true && deliveries.every(({ held }) => held.isVoid)
 }
 
-/** A step that its run has stopped never runs again. Its result counts, so that the run can undo the step. */
+/**
+ * Whether the handler may have returned early because of the abort. A workflow step that its run has cancelled is an
+ * exception: it never runs again, so its result must count for the run to undo it.
+ */
 function mayBeUnfinished({ abortReason, isSignalRead, settled, held }: DeliveryHandle<unknown>): boolean {
   if (abortReason === undefined || !isSignalRead || settled) return false
   return !(abortReason instanceof MessageCancelledError && wantsReport(held.claim))
 }
 
 /**
- * Whether a generator may go on, or count as complete, when it has yielded so often since the abort.
+ * Whether a generator may continue, or count as complete, after it has yielded `yields` times since the abort.
  *
- * By default it may pass one `yield`: `yield await charge()` must end as `return await charge()` does, but an endless loop must not
- * use up the grace. A generator that has read its signal may have been cut short, so it does not complete.
+ * By default it may pass one `yield`. That makes `yield await charge()` end like `return await charge()`, while an
+ * endless loop cannot use up the grace period. A generator that has read its signal may have been cut short, so it does
+ * not count as complete.
  */
 export function mayGeneratorGoOn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, yields: number): boolean {
   if (!deliveries.some(({ held }) => held.isHeld) || areVoid(deliveries)) return false

@@ -1,6 +1,7 @@
 /**
- * The one judge of calls. The report, `isolateKeys`, `adaptive`, `outlastOutages` and `circuitBreaker` all get its answer, and each draws
- * its own conclusion.
+ * Classifies how a call of a user's function has ended: succeeded, postponed, failed, refused or cancelled. Reports,
+ * `isolateKeys`, `adaptive`, `outlastOutages` and `circuitBreaker` all use this one classification, so that they cannot
+ * disagree about a call.
  */
 
 import { isBatchError } from '../../contract/errors/batch-error.ts'
@@ -9,9 +10,12 @@ import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
 import { isMemberErrors, MemberErrors } from '../recovery/batches/member-errors.ts'
 
 /**
- * - `'postponed'`: the function has put its message back without using an attempt, as polling does.
- * - `'refused'`: the error is a `RetryAfter`.
- * - `'cancelled'`: a stop, a cancel or a lost lease has aborted the call, so its end says nothing about its service.
+ * How a call has ended. Besides `'succeeded'` and `'failed'`:
+ *
+ * - `'postponed'`: the function requeued its message without using an attempt, as polling does.
+ * - `'refused'`: the function threw a `RetryAfter`.
+ * - `'cancelled'`: a shutdown, a cancel or a lost lease aborted the call, so it says nothing about the health of the
+ *   service that it called.
  */
 export type Ending = 'succeeded' | 'postponed' | 'failed' | 'refused' | 'cancelled'
 
@@ -27,26 +31,32 @@ const NONE: readonly never[] = []
 
 export const CANCELLED: CallEnd = { as: 'cancelled', succeeded: NONE, errors: NONE }
 
-/** Without `thrown`, the function has returned. It may have settled its messages itself. */
+/** Classifies a call. Omit `thrown` if the function returned, in which case it may have settled its messages itself. */
 export function endOfCall(members: Deliveries, thrown?: { readonly error: unknown }): CallEnd {
   if (!thrown) return members.every(isFlawless) ? new Success(members) : endOfReturn(members)
   const { error } = thrown
   if (isMemberErrors(error)) return endOfReturn(members, error)
-  // A client may throw anything at an abort.
+  // A client library may throw any error when it is aborted, so that error says nothing about the service.
   if (members.some(isCancelled)) return CANCELLED
   if (!isBatchError(error)) return { as: endingBy(error), succeeded: NONE, errors: [error] }
   const errors = Array.from(error.failed ?? members, () => error.cause)
   return { as: errors.length > members.length / 2 ? endingBy(error.cause) : 'succeeded', succeeded: NONE, errors }
 }
 
-/** Tells the circuits of the members that have succeeded. Call it when the function has returned, before the members continue. */
+/**
+ * Reports each successful member to its circuit breakers. Call it when the function has returned, before the members
+ * are acked or passed downstream.
+ */
 export function tellCircuits(members: Deliveries): void {
   for (const member of members)
     if (member.policies.circuits && endingOf(member) === 'succeeded')
       for (const circuit of member.policies.circuits) circuit.onPassed(member.held, members.length)
 }
 
-/** A class, so that V8 does not pretenure it. */
+/**
+ * A class instead of an object literal, so that V8 does not allocate these short-lived objects in its old generation
+ * ("pretenuring").
+ */
 class Success implements CallEnd {
   readonly succeeded: Deliveries
   readonly as = 'succeeded'
@@ -67,7 +77,7 @@ function endOfReturn(members: Deliveries, returned = new MemberErrors()): CallEn
   }
 }
 
-/** How a call that has returned has ended for one member. */
+/** Classifies one member of a call that has returned without throwing. */
 function endingOf({ held }: AnyDelivery): Ending {
   const { ownEnd, abortReason } = held.handlers
   if (ownEnd) return typeof ownEnd === 'object' ? endingBy(ownEnd.error) : ownEnd
@@ -76,7 +86,10 @@ function endingOf({ held }: AnyDelivery): Ending {
   return held.isOver ? 'failed' : 'succeeded'
 }
 
-/** A `requeue()` is no error until it makes a dead letter, because polling may use attempts too. */
+/**
+ * The errors with which the function itself has failed this member. A `requeue()` counts as an error only if it made a
+ * dead letter, because polling may use attempts too.
+ */
 function ownErrorsOf({ held: { handlers, endedAs } }: AnyDelivery): unknown[] {
   if (typeof handlers.ownEnd === 'object') return [handlers.ownEnd.error]
   return endedAs === 'dead-lettered' ? [undefined] : []

@@ -1,5 +1,7 @@
 /**
- * Tells the report, `outlastOutages` and the observers of a step when each call for one value begins, and how it ends.
+ * Notifies the sink's reports, `outlastOutages` and a step's `CallObserver`s when a call of the user's function begins,
+ * and how it ends. `Calls` in `work.ts` creates one `CallWatch` for each value, which covers all repeated calls for
+ * that value.
  */
 import type { Deliveries } from '../delivery/delivery.ts'
 import type { LaneTimer } from '../observe/meter.ts'
@@ -28,7 +30,7 @@ export class CallWatch {
   }
 
   begin(members: Deliveries): void {
-    // A call that starts another one has had its result discarded.
+    // If the previous call is still open, its result was discarded, so report it as cancelled.
     if (this.calls++ > 0) this.leave()
     this.#isInCall = true
     if (this.outlastsOutages) noteCallStart(members)

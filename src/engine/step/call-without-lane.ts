@@ -1,9 +1,10 @@
 /**
- * Follows a call of an async function that has no lane: a `filter`, a `mapPayload` without options, or the `by` of a
- * `batch`.
+ * Tracks one call of an async function that has no lanes (concurrency slots) of its own: a `filter`, a `mapPayload`
+ * without options, or the `by` of a `batch`.
  *
- * A stop releases the message of such a call at once, which aborts the call. But the message may be settled already,
- * and then never comes again. So the call counts as work, for which a stop waits, until it ends or its signal aborts.
+ * A shutdown releases the message of such a call at once, which aborts the call. But a message that is already settled
+ * is never delivered again. So the call counts as running work, which a shutdown waits for, until it ends or its signal
+ * aborts.
  */
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { Listener } from '../claim/listener.ts'
@@ -11,7 +12,10 @@ import { Listener } from '../claim/listener.ts'
 export class CallWithoutLane {
   readonly held: HeldClaim
   #hasEnded = false
-  /** False under `autoAck`, if an RxJS operator upstream has got the message first. */
+  /**
+   * Whether the message was unsettled when the call began. `false` under `autoAck` if an upstream RxJS operator got the
+   * message first.
+   */
   readonly #wasHeld: boolean
   #stopWaiting: (() => void) | undefined
 
@@ -29,8 +33,8 @@ export class CallWithoutLane {
   }
 
   /**
-   * Awaits the outcome of the call while that can still go downstream, and then fulfils with `undefined`. So a function
-   * that never answers keeps no lane waiting.
+   * Awaits `outcome`, but fulfils with `undefined` as soon as the result can no longer go downstream. So a function
+   * that hangs does not block a downstream lane for ever.
    */
   whileWanted<A>(outcome: Promise<A>): Promise<A | undefined> {
     if (this.#wasHeld || this.#hasEnded) return this.held.whileLive(outcome)
@@ -40,7 +44,7 @@ export class CallWithoutLane {
     })
   }
 
-  /** Call it when the function has answered. */
+  /** Call it when the function has returned or thrown. */
   end(): void {
     if (this.#hasEnded) return
     this.#hasEnded = true

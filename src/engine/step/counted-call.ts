@@ -1,5 +1,6 @@
 /**
- * Tells the meter of a step how one call has ended. A step has a meter while its sink makes reports.
+ * Records one call in the meter of its step: its successes, failures, repeats and duration. `CallWatch` uses it while
+ * the sink collects reports.
  */
 
 import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
@@ -10,7 +11,10 @@ import { Visits } from '../observe/visits.ts'
 import type { CallEnd } from './call-end.ts'
 import type { TimeLimit } from './time-limit.ts'
 
-/** Returns the function to run at the end of the call. `isRepeat`: the lane has called these members before. */
+/**
+ * Records the start of a call, and returns the function that records its end. `isRepeat` is `true` if this lane has
+ * already called the function with these members.
+ */
 export function countCall(
   timer: LaneTimer,
   members: Deliveries,
@@ -29,9 +33,10 @@ export function countCall(
   timer.held = members[0]?.held
   return ({ as, succeeded, errors }) => {
     timer.held = undefined
-    // An acked message never returns. To remember each one would cost more than all the rest of a report.
+    // Remember the messages that may be delivered again, to recognise repeats. Skip acked messages: they never return,
+    // and remembering them would cost more than the rest of the report.
     for (const { held, root } of members) if (root.endedAs !== 'acked') visits.add(held.claim, indexesOf(held)[0] ?? 0)
-    // `../recovery/cooldowns/refusal.ts` counts a `RetryAfter`.
+    // A `RetryAfter` is not counted here, because `../recovery/cooldowns/refusal.ts` counts it.
     for (const error of errors)
       if (cooldownMsOf(error) === undefined)
         outcomes.onFailed(1, error, { isTimeout: limit?.error !== undefined, claim: members[0]?.held.claim })

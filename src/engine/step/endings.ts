@@ -1,5 +1,7 @@
 /**
- * Ends the deliveries of one value, unless their function has done so, and reports how each has ended.
+ * Settles the deliveries of one value (a message or a batch) after a call, unless the user's function has settled them
+ * itself. Then waits for the store's confirmation, and reports how each delivery has ended. Each `Work` has one
+ * `Endings`.
  */
 import type { SettledAs } from '../../contract/monitoring/events.ts'
 import { SETTLED } from '../claim/commands.ts'
@@ -20,14 +22,17 @@ export class Endings<R> {
     this.onSettled = onSettled
   }
 
-  /** Resolves when all have ended. */
+  /** Calls `settle` for each delivery that is still unsettled. Resolves when all their claims have ended. */
   settleAll(deliveries: Deliveries, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     if (deliveries.length === 1) return this.#settle(deliveries[0] as AnyDelivery, settle, value, error)
     const settling = deliveries.map((delivery) => this.#settle(delivery, settle, value, error))
     return Promise.all(settling.filter((each) => each !== SETTLED))
   }
 
-  /** Returns `SETTLED` if there is nothing to wait for. So a batch of parts makes no promise for each member. */
+  /**
+   * Settles one delivery. Returns the shared promise `SETTLED` if there is nothing to wait for, so that a batch of
+   * parts does not allocate a promise for each member.
+   */
   #settle(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const { held } = delivery
     if (held.settling && held.isSettled && !held.isOver) return this.#settleIfRefused(delivery, settle, value, error)
@@ -35,7 +40,10 @@ export class Endings<R> {
     return settling === SETTLED && !this.onSettled ? SETTLED : this.#awaitEnd(delivery, settling, value, error)
   }
 
-  /** The function has settled the delivery itself, but not awaited that. If the store refuses it, the attempt has failed. */
+  /**
+   * Awaits a settlement that the user's function has started without awaiting it. If the store refuses that settlement,
+   * the attempt counts as failed.
+   */
   async #settleIfRefused(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<void> {
     const refusal = await delivery.held.settling?.then(nothingToDo, (reason) => reason)
     if (refusal !== undefined && error === undefined)
@@ -54,7 +62,10 @@ export class Endings<R> {
     if (this.onSettled) this.report(delivery, value, error)
   }
 
-  /** Once for each delivery, although a function that was given up may still end. */
+  /**
+   * Reports how a delivery has ended, at most once. A function that the engine has stopped waiting for may still end
+   * later, and trigger a second report.
+   */
   report(delivery: AnyDelivery, value?: R, error?: unknown): void {
     const { onSettled } = this
     if (!onSettled || this.#reported?.has(delivery)) return

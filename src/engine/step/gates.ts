@@ -1,5 +1,6 @@
 /**
- * The waits before a call. `Calls.attempt` asks the gates in this order, and begins anew after each wait.
+ * Lists the "gates" that can delay a call of a user's function: a `RetryAfter` cooldown, and a `rateLimit`.
+ * `Calls.attempt` checks them in this order before each call, and starts over after each wait.
  */
 import type { Deliveries } from '../delivery/delivery.ts'
 import type { Step } from './step.ts'
@@ -13,8 +14,11 @@ interface Caller {
 
 export interface Gate {
   /**
-   * - `'service'`: the call waits for its service. Other keys may use its lane meanwhile, and it asks this gate again afterwards.
-   * - `'turn'`: the call waits for its turn. It keeps its lane, and has passed this gate afterwards.
+   * What a call waits for at this gate.
+   *
+   * - `'service'`: for a service to accept calls again. Other keys may use the call's lane meanwhile, and the gate is
+   *   checked again afterwards.
+   * - `'turn'`: for its position in a line. The call keeps its lane, and has passed the gate when the wait ends.
    */
   readonly waitsFor: 'service' | 'turn'
   /** Returns a promise if the call must wait. */

@@ -1,5 +1,7 @@
 /**
- * Keeps a lane for the work on one value, until that work ends or the engine gives it up. `../claim/handlers.ts` lists the reasons for that.
+ * Occupies a lane (concurrency slot) while a step works on one value. Frees the lane when the work ends, or earlier if
+ * the engine stops waiting for the function, for example because it hangs or outlasts a shutdown.
+ * `../claim/handlers.ts` lists those reasons. Each `Work` has one `LaneStay`.
  */
 
 import type { GiveUp, Why } from '../claim/handlers.ts'
@@ -10,7 +12,7 @@ import type { Work } from './work.ts'
 export class LaneStay {
   readonly work: Work<unknown, never>
   isGivenUp = false
-  /** The function has ended, and all settlements are on their way. */
+  /** `true` once the function has ended and all settlements have been sent. */
   isSettling = false
   /** The time limit of the latest call. */
   limit: TimeLimit | undefined
@@ -49,14 +51,17 @@ export class LaneStay {
   }
 
   #onClosed(): void {
-    // The ends of the deliveries must still be emitted.
+    // The function has already ended. Keep the lane until the outcomes of its deliveries have been emitted.
     if (this.isSettling) return
     this.#warnOfAckedWork()
     this.#giveUp()
     this.#free()
   }
 
-  /** A batch may also hold messages of a consumer that continues. The function may still settle those. */
+  /**
+   * Stops waiting for the function, and aborts the members that are no longer held. A batch may also contain messages
+   * of a consumer that is still running, and the function may still settle those.
+   */
   #giveUp(): void {
     this.isGivenUp = true
     for (const { held } of this.work.deliveries) if (!held.isHeld) held.abortGivenUp()
@@ -64,8 +69,8 @@ export class LaneStay {
   }
 
   /**
-   * An acked message does not come again, so only this warning shows that its work is unfinished. A batch that has acked
-   * only some members has probably finished those.
+   * Warns that the work on an acked message was cut off. The message is not delivered again, so nothing else would show
+   * that. A batch that has acked only some members has probably finished those, and gets no warning.
    */
   #warnOfAckedWork(): void {
     const [first] = this.work.deliveries
@@ -73,7 +78,7 @@ export class LaneStay {
       first?.held.reporter.warn('acked-work-cut', { id: first.id })
   }
 
-  /** Frees the lane of a function that has outlasted its time, unless it still works on other members of its batch. */
+  /** Frees the lane of a function that has run for too long, unless some member of its batch is still held. */
   #leaveEarly(why: Exclude<Why, 'closed'>): void {
     const { deliveries, endings } = this.work
     const [first] = deliveries

@@ -1,5 +1,6 @@
 /**
- * Reads the values from what a handler returns: a stream, a promise or a plain value.
+ * Interprets what a handler returns (a plain value, a promise, an Observable or an iterator), and reads a returned
+ * stream until it ends or is aborted. `HandlerWork` uses it to find out when the handler's work is really finished.
  */
 import { isGeneratorObject } from 'node:util/types'
 import { from, isObservable, type Observable } from 'rxjs'
@@ -21,24 +22,32 @@ export function streamOf<R>(result: HandlerResult<R>): Stream<R> | undefined {
   return isObservableOfAnother ? (from(result as never) as Observable<R>) : undefined
 }
 
-/** An async handler may return a stream. Other iterables are results, as the body of a response is. */
+/**
+ * Whether the value that an async handler resolves with is a stream to read. Only Observables and generators are. Other
+ * iterables, such as the body of a response, are plain results.
+ */
 export function isPromisedStream<R>(value: unknown): value is Stream<R> {
   return isObservable(value) || isGeneratorObject(value)
 }
 
-/** Whether the value of a handler may stand for work that has not ended, or that has failed. */
+/**
+ * Whether a handler's result needs further handling: an error, a stream, or an array that contains promises or errors.
+ */
 export function isUnfinished(value: unknown): boolean {
   if (typeof value !== 'object') return false
   if (Array.isArray(value)) return value.some((each) => isThenable(each) || isError(each))
   return isError(value) || isPromisedStream(value)
 }
 
-/** Whether the plain value of a handler is work that has not ended, as the value of `rows.map(save)` is. */
+/** Whether a handler has returned an array with promises, as `rows.map(save)` does. */
 export function hasPromises(value: unknown): value is readonly unknown[] {
   return Array.isArray(value) && value.some(isThenable)
 }
 
-/** As `Promise.all`, but rejects only when all have settled. Otherwise the next attempt would overlap with them. */
+/**
+ * Like `Promise.all`, but rejects only after all promises have settled, so that the next attempt cannot overlap with
+ * them.
+ */
 export async function allOf(promises: readonly unknown[]): Promise<unknown[]> {
   const outcomes = await Promise.allSettled(promises)
   return outcomes.map((outcome) => {
@@ -50,7 +59,7 @@ export async function allOf(promises: readonly unknown[]): Promise<unknown[]> {
 export interface StreamTaker<R> {
   readonly signal: AbortSignal
   readonly emit: (value: R) => void
-  /** Whether a generator may go on, or count as complete, when it has yielded so often since the abort. */
+  /** Whether a generator may continue, or count as complete, after it has yielded `yields` times since the abort. */
   readonly mayGoOn: (yields: number) => boolean
 }
 
@@ -92,8 +101,8 @@ async function generate<R>(generator: AnyIterator<R>, { signal, emit, mayGoOn }:
 }
 
 /**
- * Emits the values of an iterator that is not a generator. An abort does not await the pending `next()`, because that
- * of `events.on`, say, waits until `return()` is called.
+ * Emits the values of an iterator that is not a generator. After an abort, the pending `next()` is not awaited, because
+ * some iterators, such as `events.on()`, resolve it only when `return()` is called.
  */
 async function iterate<R>(iterator: AnyIterator<R>, { signal, emit }: StreamTaker<R>): Promise<boolean> {
   let isAborted = false

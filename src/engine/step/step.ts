@@ -1,5 +1,6 @@
 /**
- * A step of a running pipeline: the state that all its calls share.
+ * The state that all calls of one step (a stage or a handler) share while its pipeline runs: cooldowns, failed batches,
+ * observers and the like. The state of a single value is in `work.ts`.
  */
 
 import { RecentMap } from '../async/recent-map.ts'
@@ -15,16 +16,22 @@ import type { CallEnd } from './call-end.ts'
 export interface CallObserver {
   /** Returns the function to run at the end of the call. */
   onCall(deliveries: Deliveries): (end: CallEnd) => void
-  /** The next call waits for its service. Returns a promise if the lane is lent meanwhile, and the call must await that instead. */
+  /**
+   * Called when a call must wait for its service. If the observer lends the call's lane to another key meanwhile, it
+   * returns a promise that the call must await instead of `waiting`.
+   */
   onWait?(deliveries: Deliveries, waiting: Promise<unknown>): Promise<void> | undefined
 }
 
-/** A stage, a handler, or a function without lanes. `Stage` is the name of the operator. A handler has none. */
+/**
+ * A stage, a handler, or a function without lanes, such as a `filter`. `Stage` is the operator's name, or `undefined`
+ * for a handler.
+ */
 export class Step<Stage extends string | undefined = string | undefined> {
   /** The option `name`. */
   readonly name: string | undefined
   readonly stage: Stage
-  /** Only while the sink wants reports. */
+  /** Counts the outcomes of calls. Present only while the sink collects reports. */
   readonly outcomes?: Outcomes | undefined
   readonly site?: StepSite | undefined
   readonly cooldowns: StepCooldowns
@@ -32,13 +39,16 @@ export class Step<Stage extends string | undefined = string | undefined> {
   readonly failedBatches = new FailedBatches()
   readonly interruptedRetries = new InterruptedRetries()
   readonly lateRefusals = new RecentMap<string, true>()
-  /** Made at its first refusal. */
+  /** Tracks consecutive `RetryAfter` errors. Created when the step gets its first one. */
   streaks: Streaks | undefined
-  /** Even a message without finished work may wait in its lane. This and the next fields tell `inputs.ts` how much to record. */
+  /**
+   * `true` if calls may be repeated in place, even for a message without finished work. This and the next two fields
+   * tell `payloads/inputs.ts` how much of each payload to record.
+   */
   expectsRepeats: boolean
-  /** The step has released a message for lack of a record. */
+  /** `true` once the step has had to release a message because its payload was not recorded. */
   hasMissedRecord = false
-  /** A call has emptied an array that had no record, and the user has asked for its repeat. */
+  /** `true` once a call has emptied an array payload that was not recorded, before a repeat that the user asked for. */
   emptiesArrays = false
 
   constructor(
@@ -56,7 +66,7 @@ export class Step<Stage extends string | undefined = string | undefined> {
     this.expectsRepeats = cooldowns.expectsRepeats
   }
 
-  /** A call that waits lends its lane to other keys. */
+  /** Whether a waiting call lends its lane to other keys. */
   get lendsLanes(): boolean {
     return this.callObservers.some(({ onWait }) => onWait)
   }

@@ -1,3 +1,8 @@
+/**
+ * Implements `timeoutMs` for one call of a handler or a stage. `Work` creates a `TimeLimit` for each call. The call
+ * gets its own abort signals, so that a timeout does not abort a later call for the same message.
+ */
+
 import { cooldownMsOf } from '../../contract/errors/cooldown.ts'
 import { HandlerTimeoutError, MessageCancelledError } from '../../contract/errors/errors.ts'
 import { isolate } from '../../contract/runtime/background.ts'
@@ -9,10 +14,14 @@ import type { Lease } from '../claim/lease.ts'
 import { pathOf } from '../claim/place.ts'
 import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 
-/** While a consumer runs, its own timers keep the process alive. After its stop, the limit of a hung handler must not. */
+/**
+ * Timeout timers must not keep the process alive after a shutdown. While the consumer runs, its other timers do that.
+ */
 const UNREF = { unref: true }
 
-/** The abort of one call for one claim. */
+/**
+ * The abort state of one delivery during one call. Its signal aborts at the timeout, or when the claim's signal aborts.
+ */
 export class Run {
   readonly held: HeldClaim
   readonly limit: TimeLimit
@@ -55,7 +64,7 @@ export class Run {
  */
 export class TimeLimit {
   readonly timeoutMs: number
-  /** The messages and parts for which the step has had a `RetryAfter` after the time was up. */
+  /** The messages and parts that have already thrown a `RetryAfter` after a timeout in this step. See `failureOf`. */
   readonly lateRefusals: RecentMap<string, true>
   /** Set when the time was up. */
   error: HandlerTimeoutError | undefined
@@ -64,17 +73,25 @@ export class TimeLimit {
   readonly #rejections: ((error: unknown) => void)[] = []
   readonly #runs: Run[] = []
   readonly #held: HeldClaim
-  /** A signal keeps this object until the ack. So it must hold no delivery, whose payload may be a large input of a stage. */
+  /**
+   * The leases to keep renewing during the call. A signal keeps this object alive until the ack, so it must not hold
+   * the deliveries, whose payloads may be large.
+   */
   readonly #leases: Lease[] = []
   #timer: Timer
-  /** With middleware a failure passes `bound` twice. */
+  /**
+   * The last error that `failureOf` created. With middleware, a failure passes `bound` twice, and must be wrapped only
+   * once.
+   */
   #thrown: HandlerTimeoutError | undefined
   #mayRefuseLate: boolean | undefined
 
   constructor(
     timeoutMs: number,
     { held }: DeliveryHandle<unknown>,
-    /** All deliveries of the lane. In the search of a batch, some only wait for this call. */
+    /**
+     * All deliveries in the lane. While a failed batch is searched, some of them are not in this call, but wait for it.
+     */
     inLane: Deliveries,
     lateRefusals: RecentMap<string, true>,
   ) {
@@ -103,8 +120,9 @@ export class TimeLimit {
   }
 
   /**
-   * After the time was up, each error counts as the timeout. Only a message's first `RetryAfter` does not, because a late answer of the
-   * service still says when to come again. If all were spared, one hanging message would cool its queue down for ever.
+   * Returns the error with which the call fails. After the timeout, every error is wrapped in a `HandlerTimeoutError`.
+   * A message's first late `RetryAfter` is an exception, because it still says when the service accepts calls again. If
+   * later ones were exempt too, one hanging message could keep its queue in a cooldown for ever.
    */
   failureOf(cause: unknown): unknown {
     if (this.error === undefined || cause === this.error || cause === this.#thrown) return cause
@@ -120,7 +138,7 @@ export class TimeLimit {
     this.#timer.stop()
   }
 
-  /** The time does not run until `restart`, unless it is up already. */
+  /** Stops the timer until `restart`, unless the timeout has already fired. */
   pause(): void {
     if (!this.error) this.#timer.stop()
   }
@@ -130,7 +148,10 @@ export class TimeLimit {
     if (!this.error) this.#timer = this.#begin()
   }
 
-  /** Returns whether this is the first late `RetryAfter` of each member. A new message may take an old id. */
+  /**
+   * Records a `RetryAfter` that came after the timeout, and returns whether it is the first for every member. The key
+   * includes `enqueuedAt`, because a new message may reuse an id.
+   */
   #noteLateRefusal(): boolean {
     const names = this.#runs.map(({ held }) => `${pathOf(held)}${held.claim.enqueuedAt}`)
     const isFirst = !names.some((name) => this.lateRefusals.has(name))
@@ -156,7 +177,8 @@ export class TimeLimit {
   #endGrace(error: HandlerTimeoutError): void {
     this.isGraceOver = true
     const { options, abortReason, reporter, claim } = this.#held
-    // Without a grace, not even a call that obeys its signal could end in time. A shutdown or a lost lease has its own grace period.
+    // Do not report the call as given up if `graceMs` is 0, because even a call that obeys its signal could not end in
+    // time. A shutdown or a lost lease has its own grace period.
     const isGivenUp = !abortReason || abortReason instanceof MessageCancelledError
     if (options.graceMs > 0 && isGivenUp) reporter.emit({ type: 'given-up', id: claim.id })
     for (const reject of this.#rejections) reject(error)

@@ -1,8 +1,8 @@
 /**
- * Runs a handler inside the `work` functions of its queue's middleware.
+ * Runs a handler inside the `work` functions of its queue's middleware, for `HandlerWork`.
  *
- * A batch may hold messages of several queues. The middleware of each queue then wraps the one run, and decides only on its
- * own messages.
+ * A batch may contain messages of several queues. The middleware of each queue then wraps the same handler call, but
+ * decides only about its own queue's messages.
  */
 
 import type { HandlerRun } from '../../contract/api/middleware.ts'
@@ -27,7 +27,7 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
   const queues = [...new Set(deliveries.map(({ held }) => held.queue))].filter(({ hooks }) => hooks.work)
   const pass = (index: number, left: Deliveries): Promise<unknown> => {
     const queue = queues[index]
-    // A middleware has waited, and the message may be with another consumer by now.
+    // Skip the handler if all messages were aborted while a middleware waited. Another consumer may have them by now.
     if (!queue) return left.every(abortReasonOf) ? Promise.reject(left.map(abortReasonOf)[0]) : handler(left)
     const own = left.filter(({ held }) => held.queue === queue)
     let isPassed = false
@@ -35,7 +35,8 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
       isPassed = true
       return pass(index + 1, left)
     }
-    // A caught error must ack neither the messages of another queue, nor one whose handler a cancel has ended.
+    // If a middleware swallows an error, the messages are acked. Do not allow that if the batch has messages of another
+    // queue, or if a message was aborted.
     const mayCatch = () => own.length === deliveries.length && !own.some(({ held }) => held.abortReason)
     const running = runHooks(queue.hooks, { queue: queue.name, deliveries: own, ...nameOf(own) }, inner, mayCatch)
     if (own.some(({ held }) => held.parent)) return running.then((result) => (isPassed ? result : refuseToSkip()))
@@ -47,8 +48,8 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
 }
 
 /**
- * Calls `handler`, which must not throw, inside the middleware of one queue. An error that a middleware catches still counts
- * unless `mayCatch`.
+ * Calls `handler`, which must not throw synchronously, inside the middleware of one queue. An error that a middleware
+ * catches is rethrown unless `mayCatch()` returns `true`.
  */
 export function runHooks(
   { work: hooks = [], warn }: Pick<Hooks, 'work' | 'warn'>,
@@ -81,14 +82,20 @@ export function nameOf([first]: Deliveries): Pick<HandlerRun, 'name'> {
   return name === undefined ? {} : { name }
 }
 
-/** All parts have the id of their message. A middleware that skips known ids would ack each part but the first, unhandled. */
+/**
+ * Throws because a middleware has skipped a part. All parts share their message's id, so a middleware that deduplicates
+ * by id would ack all but the first part without handling them.
+ */
 function refuseToSkip(): never {
   throw new MiddlewareError(
     'a middleware did not call next() for a part of a message. To skip a message, filter it before it is split',
   )
 }
 
-/** With `autoAck` the handler must still run, because the message will not come back. */
+/**
+ * Returns why the handler must not start, if the delivery was aborted. With `autoAck` the handler always runs, because
+ * the message will not be delivered again.
+ */
 function abortReasonOf({ held, passage }: DeliveryHandle<unknown>): unknown {
   held.loseIfOverdue()
   return held.options.autoAck ? undefined : (held.abortReason ?? passage.run?.reason)

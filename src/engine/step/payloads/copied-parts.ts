@@ -1,8 +1,9 @@
 /**
- * Puts the copies of parts into the `whole` of `mapParts`.
+ * Updates the `whole` payload that `mapParts` emits, if some of its parts were replaced by copies for a repeated call.
  *
- * Say a step fills in the lines of an order in place, and the handler then saves that order. After an outage, one line has run again as a
- * copy, and the order still holds the half-done original. So the handler gets a copy of the order, which leads to the finished line.
+ * Say a step fills in the lines of an order in place, and the handler then saves that order. After an outage, one line
+ * is processed again as a copy, while the order still refers to the half-finished original. So the handler gets a copy
+ * of the order that refers to the finished line.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import { type Fields, fieldsOf, hasFields, isSame } from './fields.ts'
@@ -13,7 +14,7 @@ type Copies = WeakMap<object, Recorded>
 
 const copiesOfParts = new WeakMap<HeldClaim, Copies>()
 
-/** Tells a claim, and each claim of which it is a part, that these copies have taken the place of their originals. */
+/** Records that these copies have replaced their originals, on the claim `whole` and on each of its ancestors. */
 export function noteCopies(whole: HeldClaim | undefined, copies: ReadonlyMap<unknown, object>): void {
   if (!whole || copies.size === 0) return
   const known: Copies = copiesOfParts.getOrInsertComputed(whole, () => new WeakMap())
@@ -21,7 +22,10 @@ export function noteCopies(whole: HeldClaim | undefined, copies: ReadonlyMap<unk
   noteCopies(whole.parent, copies)
 }
 
-/** Returns the payload itself, unless it leads to an object whose copy a step has changed. */
+/**
+ * Returns a version of the payload that refers to the copies that steps have changed. Returns the payload itself if
+ * there are none.
+ */
 export function withCopiedParts(payload: unknown, whole: HeldClaim): unknown {
   const copies = copiesOfParts.get(whole)
   if (!copies) return payload
@@ -40,7 +44,10 @@ export function withCopiedParts(payload: unknown, whole: HeldClaim): unknown {
   return rebuilt.get(top) ?? top
 }
 
-/** If no step has changed a copy, the change of its original has probably come from other code, and must stay. */
+/**
+ * Returns the newest copy of an object that a step has changed. An unchanged copy is ignored, because any change to its
+ * original probably came from other code, and must be kept.
+ */
 function changedCopyOf(object: object, copies: Copies): object | undefined {
   const copy = copies.get(object)
   return copy && (changedCopyOf(copy.object, copies) ?? (differs(copy) ? copy.object : undefined))

@@ -1,15 +1,22 @@
 /**
- * Reads the fields of one object, without running user code.
+ * Takes shallow snapshots of an object's fields, and compares them, without running user code such as getters.
+ * `original.ts` uses these snapshots to detect that a call has mutated its payload.
  */
 import { isDate, isMap, isProxy, isSet } from 'node:util/types'
 
-/** The items of an array, the time of a date, or else names and values in turn. */
+/** A shallow snapshot: the items of an array, the time of a date, or otherwise alternating names and values. */
 export type Fields = readonly unknown[]
 
-/** A compiler for an older target turns `this.#id` into a call such as `__privateGet`. */
+/**
+ * Matches source code that uses a `#private` field. A compiler for an older target turns `this.#id` into a call such as
+ * `__privateGet`.
+ */
 export const PRIVATE_ACCESS = /\.#|_(classP|p)rivate/
 
-/** A proxy could run user code at each read. */
+/**
+ * Whether a value is an object whose fields can be recorded. Proxies are excluded, because reading one could run user
+ * code.
+ */
 export function hasFields(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !ArrayBuffer.isView(value) && !isProxy(value)
 }
@@ -24,7 +31,7 @@ export function isData(object: object): boolean {
   return isPlain(object) || isDate(object) || isMap(object) || isSet(object)
 }
 
-/** A `Response` and an iterator count too. */
+/** Whether reading the object uses it up: an async iterable, an iterator or a `Response`. */
 export function isStream(object: object): boolean {
   return Symbol.asyncIterator in object || 'bodyUsed' in object || (Symbol.iterator in object && 'next' in object)
 }

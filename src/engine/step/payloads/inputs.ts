@@ -1,12 +1,14 @@
 /**
- * Gives a repeated call the payloads that the first call got, or else forbids the repeat.
+ * Protects a repeated call from the changes that the previous call made to its payload. `Calls` in `../work.ts` records
+ * the payloads before a call, and checks them before a repeat.
  *
- * Say a stage multiplies a price by 100 in place, and then its service is down. A plain repeat would save a wrong price. But the engine
- * cannot tell that change from a write of other code, so it undoes neither. It releases the message, or gives the call a copy.
- * `#tryRestore` has the one exception.
+ * Say a stage multiplies a price by 100 in place, and then fails because its service is down. Calling it again would
+ * multiply the price twice. The engine cannot tell that change from a write by other code, so it does not undo it.
+ * Instead it releases the message, or gives the call a copy of the original payload. `#tryRestore` is the one
+ * exception.
  *
- * To record each payload would cost too much, so a step guesses which records it needs. A wrong guess costs a release,
- * and the step then records more.
+ * Recording every payload would cost too much, so a step guesses which records it needs. A wrong guess costs one
+ * release, and the step then records more.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -18,7 +20,10 @@ import type { Step } from '../step.ts'
 import { hasFields } from './fields.ts'
 import { LARGE_RECORD, Original, SMALL_RECORD } from './original.ts'
 
-/** The input of the next call: changed objects of the last call, a copy without the changes, or nothing, because its message goes back. */
+/**
+ * What the next call gets: the `'same'` objects with their changes, a `'copy'` without the changes, or `'none'` because
+ * the message is released.
+ */
 type NextInput = 'same' | 'copy' | 'none'
 
 const WARNINGS = { same: 'before-retry', copy: 'copied-payload', none: 'undone-change' } as const
@@ -26,11 +31,14 @@ const WARNINGS = { same: 'before-retry', copy: 'copied-payload', none: 'undone-c
 /** The payloads of the calls for one value. */
 export class Inputs {
   readonly step: Step
-  /** Each member that a call has got. `undefined`: its payload has no record. */
+  /** The recorded payload of each member that a call has received. `undefined` if that payload was not recorded. */
   readonly #originals = new Map<HeldClaim, Original | undefined>()
-  /** The payloads that replace those of the members. Few calls have any. */
+  /** The copies that replace the members' payloads. Usually `undefined`. */
   copies: Map<HeldClaim, object> | undefined
-  /** A call has outlasted its `timeoutMs` and its grace, and may change its payloads at any time. */
+  /**
+   * `true` if a call is still running after its `timeoutMs` and grace period, so it may change its payloads at any
+   * time.
+   */
   areInUse = false
   /** The members that `#tryRestore` has checked since their last call. A later change comes from other code. */
   #checked: Set<HeldClaim> | undefined
@@ -39,7 +47,7 @@ export class Inputs {
     this.step = step
   }
 
-  /** Call it before each call. */
+  /** Records the members' payloads. Call it before each call of the user's function. */
   record(members: Deliveries): void {
     for (const member of members) {
       const { held, payload } = member
@@ -50,19 +58,20 @@ export class Inputs {
     }
   }
 
-  /** Returns a delivery or a batch as user code must get it. */
+  /** Returns the delivery or batch with each payload replaced by its copy, if it has one. */
   withCopies<V>(value: V): V {
     const { copies } = this
     if (!copies) return value
     return mapDeliveries(value, (each) => (copies.has(each.held) ? each.with(copies.get(each.held)) : each))
   }
 
-  /** Returns false if the member must go back to its store instead of running again. */
+  /** Prepares a member's payload for a repeated call. Returns `false` if the member must be released instead. */
   tryPrepare(member: AnyDelivery, repeat: Repeat): boolean {
     const { held, payload } = this.withCopies(member)
     if (!held.isHeld || !this.#originals.has(held)) return true
     const original = this.#originals.get(held)
-    // An emptied array says nothing about how far its call has come.
+    // A repeat that the user asked for keeps the changes, which may record the call's progress. An emptied array is an
+    // exception, because it does not show how far the call got.
     const keepsChanges = repeat === 'asked' && !(Array.isArray(payload) && payload.length === 0)
     this.step.expectsRepeats = true
     if (!original) {
@@ -78,8 +87,10 @@ export class Inputs {
   }
 
   /**
-   * A row with a `#private` field has no copy. If its split cannot resume, and each pass meets a failure, releases would never end the
-   * file. So the file goes back once, and from then on such a row gets its old fields back. Returns false for that one release.
+   * Handles changed objects that cannot be copied, such as a row with a `#private` field, in a split that cannot
+   * resume. Releasing the file at every failure could prevent it from ever finishing. So the file is released only in
+   * its first delivery, and this method then returns `false`. In later deliveries, the row's recorded fields are
+   * written back.
    */
   #tryRestore(member: AnyDelivery, original: Original, repeat: Repeat): boolean {
     const { held } = member
@@ -103,7 +114,8 @@ export class Inputs {
   #replace(member: AnyDelivery, original: Original, repeat: Repeat): NextInput {
     const { held } = member
     const canRelease = repeat !== 'asked' && mayRelease(member)
-    // The search of a batch prefers a copy, because it would need a release for each halving.
+    // The search for a batch's bad member prefers a copy, because it would otherwise need a release each time it halves
+    // the batch.
     if (canRelease && (repeat === 'outage' || this.areInUse)) return 'none'
     if (isInBroadcast(held)) return canRelease || repeat === 'outage' ? 'none' : 'same'
     if (!mayHoldSharedObjects(member, repeat) || !original.hasChangedInnerData)
@@ -123,7 +135,7 @@ export class Inputs {
     return isExact ? 'copy' : 'same'
   }
 
-  /** Without a record, a call cannot repeat. So the step records larger payloads from now on. */
+  /** Makes the step record larger payloads from now on, after a missing record has prevented a repeat. */
   #recordMore(repeat: Repeat): void {
     if (repeat === 'asked') this.step.emptiesArrays = true
     else this.step.hasMissedRecord = true
@@ -131,21 +143,22 @@ export class Inputs {
 
   #maxSizeOf({ held, root, policies }: AnyDelivery, members: number): number {
     const { hasMissedRecord, expectsRepeats, emptiesArrays } = this.step
-    // A release counts no attempt, so a message that always fails would never die.
+    // Record everything. A release counts no attempt, so a message that always fails would never become a dead letter.
     if (emptiesArrays) return Number.POSITIVE_INFINITY
     // If each failure released a message with finished parts, that message might never end.
     if (hasMissedRecord) return wouldRepeatParts(held) ? Number.POSITIVE_INFINITY : LARGE_RECORD
     // Even one release would repeat all finished parts that no cursor keeps.
     if (root.lease.partsDone > 0 && (members > 1 || policies.outages)) return LARGE_RECORD
     if (members > 1 || (held === root && wouldRepeatParts(held))) return Math.max(SMALL_RECORD, LARGE_RECORD / members)
-    // A message without finished work usually waits in its store.
+    // A message without finished work is usually released instead of repeated in place, so it needs no record.
     return expectsRepeats || held !== root || held.callsPassed > 0 || policies.inPlace ? SMALL_RECORD : 0
   }
 }
 
 /**
- * An earlier step may have put a session or a cache into the payload, and a copy of that object would lose the call's writes. One release
- * shows which objects outlive a delivery. Rows need no such release after the first row, because the second row shows what they share.
+ * Whether the payload may contain a long-lived object, such as a session or a cache that an earlier step has added. A
+ * copy of that object would lose the call's writes. One release reveals such objects, because they reappear in the next
+ * delivery. A split needs that release only for its first row, because the second row reveals what the rows share.
  */
 function mayHoldSharedObjects(member: AnyDelivery, repeat: Repeat): boolean {
   const { held, payload } = member
@@ -160,8 +173,9 @@ function isInBroadcast(held: HeldClaim): boolean {
 }
 
 /**
- * A step's change comes again in each delivery, so its release must keep the finished parts. Programs without
- * `outlastOutages` rely on the repeat, because such a change is often harmless, like the id that an ORM gives to an entity.
+ * Whether a member whose payload has changed may be released instead of repeated. The change recurs in each delivery,
+ * so a release must not lose finished parts. Without `outlastOutages` the answer is no: such programs rely on the
+ * repeat, and the change is often harmless, like the id that an ORM gives to an entity.
  */
 function mayRelease(member: AnyDelivery): boolean {
   return member.policies.outages !== undefined && (!wouldRepeatParts(member.held) || cursorKeepsParts(member))

@@ -1,8 +1,10 @@
 /**
- * Records a payload before user code gets it, finds later changes, and makes a copy without those changes.
+ * Takes a deep snapshot (a "record") of a payload before user code gets it. It can then detect changes, and build a
+ * copy without them. `inputs.ts` uses this before it repeats a call.
  *
- * An object inside a payload may belong to other payloads too, and a copy would lose its writes. So an object belongs to the message or
- * the part that holds it most directly. If parts look like `{ order, line }`, each owns its line, and they share the order.
+ * An inner object may be shared with other payloads, and copying it would lose their writes. So an object is owned by
+ * the message or part that holds it most directly, and only owned objects are copied. If parts look like
+ * `{ order, line }`, each part owns its line, and they share the order.
  */
 import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -14,20 +16,26 @@ import { writeBack } from './write-back.ts'
 
 /** The size of a record is its number of names and values, plus this much for each inner object. */
 const OBJECT_SIZE = 8
-/** About 30 rows. Such a record costs about as much as the engine's other work on a call. */
+/**
+ * The size limit of a cheap record, about 30 rows. Such a record costs about as much as the engine's other work on a
+ * call.
+ */
 export const SMALL_RECORD = 600
-/** About 10,000 rows. */
+/** The size limit of a large record, about 10,000 rows. */
 export const LARGE_RECORD = 200_000
-/** For a warning, a record also watches this many shared objects, up to this size. */
+/** A record also watches up to this many shared objects, each up to this size, in order to warn if they change. */
 const MAX_SHARED_SIZE = 50
 
 interface Owner {
-  /** Each record makes its own holder, and so recognises the objects that it has visited. */
+  /**
+   * Identifies the owning message or part. Each record creates its own holder object, and uses it to recognise the
+   * objects that it has already visited.
+   */
   readonly holder: { readonly path: string }
   readonly depth: number
 }
 
-/** `'large'`: it is shared, and even to count its fields takes long. */
+/** The owner of each recorded object. `'large'` marks a shared object that has too many fields to watch. */
 const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 
 /**
@@ -53,7 +61,7 @@ interface Copy {
   readonly isExact: boolean
 }
 
-/** The fields of one object at one instant. */
+/** A snapshot of the fields of one object. The snapshot of a payload also holds the snapshots of its inner objects. */
 export class Original {
   readonly object: object
   public fields: Fields
@@ -93,12 +101,18 @@ export class Original {
     return [...this.#owned()].some((each) => each !== this && each.#isData && each.#hasChanged)
   }
 
-  /** Call it before a release. If a later payload holds one of the inner objects, no step has made that object anew. */
+  /**
+   * Marks the inner objects as shared. Call it before a release: if the next delivery's payload contains one of them,
+   * that object outlives deliveries, and must not be copied.
+   */
   disown(): void {
     for (const each of this.#owned()) if (each !== this) owners.set(each.object, 'shared')
   }
 
-  /** Replaces only the changed objects, and those that lead to one. So the copy of `{ price, user }` with a new price has the same user. */
+  /**
+   * Builds a copy of the payload as it was recorded. Only changed objects, and the objects that refer to them, are
+   * replaced. So if only the price of `{ price, user }` has changed, the copy has the same `user` object.
+   */
   copy({ whole, withInstances, isInUse = false }: CopyOptions): Copy {
     const owned = [...this.#owned()]
     const copyable = this.#copyable(withInstances)
@@ -115,7 +129,10 @@ export class Original {
     }
   }
 
-  /** The records of the changed objects that no copy can replace. None beside a connection, whose fields mirror the world outside. */
+  /**
+   * Returns the records of the changed objects that cannot be copied. Returns none if the payload contains a stream or
+   * an `EventEmitter`, such as a connection, whose fields reflect external state.
+   */
   changesWithoutCopy(): Original[] {
     const owned = [...this.#owned()]
     if (owned.some(({ object }) => isStream(object) || object instanceof EventEmitter)) return []
@@ -184,7 +201,10 @@ export class Original {
   }
 }
 
-/** A record follows no instance inside another, because the client of a service leads to most objects of its process. */
+/**
+ * Returns the inner objects to record. Class instances inside another instance are skipped, because the client of a
+ * service refers to most objects of its process.
+ */
 function childrenOf(fields: Fields, isInInstance: boolean): object[] {
   const children = fields.filter(hasFields)
   return isInInstance ? children.filter(isData) : children
@@ -198,7 +218,10 @@ function tryClaim(object: object, owner: Owner): boolean {
   return isOwn
 }
 
-/** A part takes over the objects of its message, and a message those of its parts. */
+/**
+ * Whether the message or part at `path` owns the object. A part also owns the objects of its message, and a message
+ * owns the objects of its parts.
+ */
 function owns(path: string, object: object): boolean {
   const owner = owners.get(object)
   return typeof owner === 'object' && (path.startsWith(owner.holder.path) || owner.holder.path.startsWith(path))

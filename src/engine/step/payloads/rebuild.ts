@@ -1,5 +1,6 @@
 /**
- * Builds new objects from recorded fields.
+ * Builds copies of objects from their recorded fields, and decides which objects can be copied safely. `original.ts`
+ * and `copied-parts.ts` use it to give a repeated call an unchanged payload.
  */
 import { EventEmitter } from 'node:events'
 import { isDate, isMap, isSet } from 'node:util/types'
@@ -10,7 +11,10 @@ export interface Recorded {
   readonly fields: Fields
 }
 
-/** Returns the copy of each object. Where one of these objects leads to another, its copy leads to the other's copy. */
+/**
+ * Returns a map from each object to its copy. A reference between two of these objects becomes a reference between
+ * their copies.
+ */
 export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
   const copies = new Map<unknown, object>(records.map(({ object }) => [object, blankOf(object)]))
   const copyOf = (value: unknown): unknown => copies.get(value) ?? value
@@ -18,13 +22,13 @@ export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
     const copy = copyOf(object) as object
     fill(copy, fields.map(copyOf))
     Object.defineProperties(copy, unrecordedOf(object))
-    // The class comes last, so that `fill` runs no setter and no method of a subclass.
+    // Set the prototype last, so that `fill` runs no setter and no method of a subclass.
     Object.setPrototypeOf(copy, Object.getPrototypeOf(object))
   }
   return copies
 }
 
-/** Adds each record of `all` whose object leads to an object of `records`. */
+/** Returns `records`, plus each record of `all` whose object refers to one of them, directly or indirectly. */
 export function withReferrers(records: readonly Recorded[], all: readonly Recorded[]): Recorded[] {
   const referrers = new Map<unknown, Recorded[]>(all.map(({ object }) => [object, []]))
   for (const each of all) for (const value of each.fields) referrers.get(value)?.push(each)
@@ -39,7 +43,8 @@ export function canRebuild(object: object): boolean {
   const classes = classSourcesOf(object)
   if (classes.some((source) => PRIVATE_ACCESS.test(source) || source.includes('.get(this)'))) return false
   if (isData(object)) return true
-  // The copy of `save = () => db.save(this)` would save the original.
+  // A function in a field may be bound to the original: on a copy, `save = () => db.save(this)` would save the
+  // original.
   const hasBoundMethod = Object.values(Object.getOwnPropertyDescriptors(object)).some(
     ({ value }) => typeof value === 'function',
   )
@@ -72,7 +77,10 @@ export function fill(copy: object, fields: Fields): void {
   else for (let at = 0; at < fields.length; at += 2) Reflect.set(copy, fields[at] as string, fields[at + 1])
 }
 
-/** A record has no getters, no symbols, no hidden fields and no named fields of a collection. A copy gets those as they are now. */
+/**
+ * Returns the properties that a record omits: getters, symbols, non-enumerable fields, and the named fields of a
+ * collection. A copy gets their current values.
+ */
 function unrecordedOf(object: object): PropertyDescriptorMap {
   const all: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(object)
   if (isDate(object) || isSet(object) || isMap(object)) return all

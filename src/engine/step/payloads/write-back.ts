@@ -1,5 +1,7 @@
 /**
- * The only code that writes into a payload. `inputs.ts` uses it as a last resort, and decision 0028 says why.
+ * Undoes a call's changes to a payload by writing the recorded fields back. This is the only code that mutates a user's
+ * payload. `inputs.ts` uses it as a last resort, for objects that cannot be copied. Decision 0028 in `docs/decisions`
+ * has the reasons.
  */
 import { isDate, isMap, isSet } from 'node:util/types'
 import type { Fields } from './fields.ts'

@@ -1,8 +1,9 @@
 /**
- * Holds the calls of a stage or a handler to the `rateLimit` operators before it.
+ * Makes the calls of a stage or a handler obey the `rateLimit` operators upstream of it.
  *
- * The operator paces the values that pass it. But a value may then wait in a `prefetch`, a batch or a branch, and a call may be
- * repeated. So each value carries a charge, which the next step pays right before each call.
+ * `rateLimit` paces the values that pass through it. But a value may then wait in a `prefetch`, a batch or a branch,
+ * and a call may be repeated, so the calls could still exceed the limit. Each value therefore carries a "charge", which
+ * the next step pays to the limit right before each call.
  */
 
 import type { Deliveries, DeliveryHandle } from '../../delivery/delivery.ts'
@@ -17,14 +18,14 @@ export interface Quota {
   readonly passes: RateGate
   /** Counts all calls. */
   readonly calls: RateGate
-  /** Counts a value as both. Absent if `passes` keeps the limit by itself. */
+  /** Counts a value in both `passes` and `calls`. Absent if `passes` alone enforces the limit. */
   readonly passesAsCalls?: RateGate
-  /** When a cooldown ends that any worker has begun, as far as this process has heard. Only a shared limit has it. */
+  /** When the latest known cooldown of any worker ends. Only a limit that is shared between workers has it. */
   readonly coolsUntil?: number
   /** When the pace allows the next value, at the earliest. */
   dueAt(now: number): number
   coolDown(ms: number, now: number): void
-  /** Whether a new quota could take the place of this one. */
+  /** Whether this quota has no state worth keeping, so that it could be replaced by a new one. */
   isIdle(now: number): boolean
 }
 
@@ -46,7 +47,10 @@ export class RateCharges {
     return charges && new RateCharges(charges)
   }
 
-  /** A function without lanes takes no charge. But the repeat of its call counts, and so waits for a cooldown of the limit. */
+  /**
+   * Pays for a repeated call of a function without lanes, such as a `filter`. Its first call is free, but a repeat
+   * counts against the limit, and so also waits for the limit's cooldown.
+   */
   static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
     const charges = new RateCharges(new Set(delivery.passage.charges?.filter(({ payer }) => !payer)))
     charges.#hasCalled = true
@@ -62,7 +66,7 @@ export class RateCharges {
     return this.#pay(deliveries, this.#hasCalled ? ['passes', 'calls'] : ['calls'])
   }
 
-  /** No more calls follow. */
+  /** Call it when no more calls follow. Drops the cost functions of the charges. */
   end(): void {
     for (const charge of this.#charges) charge.costOf = undefined
   }
@@ -100,7 +104,8 @@ export class RateCharges {
 }
 
 async function waitFor(turns: readonly RatePayment[], deliveries: Deliveries): Promise<void> {
-  // With `autoAck` a message is acked by now, so its call must happen.
+  // With `autoAck` the message is already acked, so its call must still happen, and the end of its claim must not end
+  // the wait.
   const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
   const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]
   for (const turn of turns) {

@@ -1,12 +1,15 @@
 /**
- * Counts the costs of one `rateLimit` in a sliding window, and lets calls or values take turns under that limit.
+ * The counters behind `rateLimit`. `RateWindow` sums the costs in a sliding window, and computes how long the next cost
+ * must wait. `RatePayment` makes calls or values wait for one or more such limits in FIFO order.
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
 /** Costs that follow each other closely share an entry, so a window has about this many entries at most. */
 const MAX_ENTRIES = 1_000
 
-/** An even pace makes up for this much delay. Otherwise each late timer would lower the rate. */
+/**
+ * With an even pace, up to this much delay is made up for afterwards. Otherwise each late timer would lower the rate.
+ */
 const CATCH_UP_MS = 20
 
 interface Entry {
@@ -21,22 +24,22 @@ export interface Terms {
   readonly burst: number
 }
 
-/** The share of `perMs` that a cost takes. */
+/** Returns the time that a cost uses up: its share of `perMs`. */
 export function msOf({ limit, perMs }: Terms, cost: number): number {
   return (cost * perMs) / limit
 }
 
-/** How much unused time the pace saves up. The first cost needs none. */
+/** How much unused time may be saved up for a burst. The first unit of a burst needs none, hence `burst - 1`. */
 export function burstMsOf(terms: Terms): number {
   return msOf(terms, terms.burst - 1)
 }
 
-/** The delay of a gate that calls `wake` when it knows more. */
+/** A gate returns this from `delayMs` if it does not know the delay yet. It calls `wake` when it does. */
 export const UNTIL_WOKEN = Number.POSITIVE_INFINITY
 
-/** A count for which turns wait in line. */
+/** A rate limit at which payments wait in FIFO order. */
 export interface RateGate {
-  /** The turns that wait, in their order. */
+  /** The waiting payments, oldest first. */
   readonly line: Set<RatePayment>
   /** How long a cost must wait. */
   delayMs(cost: number, now: number): number
@@ -55,19 +58,22 @@ export class RateWindow implements RateGate {
   #used = 0
   #dueAt = Number.NEGATIVE_INFINITY
 
-  /** With `'even'`, each cost is followed by its share of `perMs`. */
+  /**
+   * With the pace `'even'`, each cost delays the next one by its share of `perMs`. With `'free'`, only the window
+   * limits.
+   */
   constructor(terms: Terms, pace: 'even' | 'free') {
     this.terms = terms
     this.pace = pace
   }
 
-  /** When the pace allows the next turn. */
+  /** The earliest time at which the pace allows the next payment. */
   dueAt(now: number): number {
     const earliest = now - burstMsOf(this.terms)
     return earliest - this.#dueAt > CATCH_UP_MS ? earliest : this.#dueAt
   }
 
-  /** A cost above the limit waits for an empty window. */
+  /** Returns how long this cost must wait. A cost above the whole limit waits until the window is empty. */
   delayMs(cost: number, now: number): number {
     const { limit, perMs } = this.terms
     const entries = this.#entries
@@ -75,7 +81,7 @@ export class RateWindow implements RateGate {
     let at = this.dueAt(now)
     let excess = this.#used + cost - limit
     for (const entry of entries) {
-      // Sums of fractions are not exact.
+      // Allow a tolerance for floating-point errors in sums of fractional costs.
       if (excess <= limit * 1e-12) break
       excess -= entry.cost
       at = Math.max(at, entry.lastAt + perMs)
@@ -103,7 +109,7 @@ export class RateWindow implements RateGate {
   }
 }
 
-/** Pays its costs at all gates in one instant, after the turns that have come before it. */
+/** One call or value that waits for rate limits. It pays at all its gates at once, after all earlier payments. */
 export class RatePayment {
   readonly #costs: readonly (readonly [RateGate, number])[]
   readonly #clock: Clock
@@ -115,7 +121,7 @@ export class RatePayment {
     this.#clock = clock
   }
 
-  /** Pays now, unless the turn would have to wait. */
+  /** Pays and returns `true` if that is possible without waiting. */
   tryPay(): boolean {
     return this.#costs.every(([{ line }]) => line.size === 0) && this.#payOrDelayMs() <= 0
   }

@@ -56,7 +56,7 @@ it.each([{ limits: { maxLength: 2 } }, { limits: { maxBytes: 2 } }, { perKey: { 
     marbles(async (helpers) => {
       const entries = upTo(3).map((payload) => ({ payload, key: 'a' }))
       const storing = bounded(helpers, options).queue.enqueueAll(entries, { waitForRoom })
-      await expect(storing).rejects.toThrow('is 2. This call alone needs 3. Enqueue less at once')
+      await expect(storing).rejects.toThrow('is 2. This call alone needs 3. Split it into smaller calls')
     }),
 )
 

@@ -9,10 +9,10 @@ import type { HeldClaim } from './held-claim.ts'
 
 const REASONS = {
   'in-a-row':
-    'a handler follows a handler, so a failure of the second would lose the message. Make the first a stage: ' +
+    'a handler follows a handler, so a failure of the second would lose the message. Replace the first with a stage, which does not ack: ' +
     'mapPayload(work, { concurrency }). If the early ack is intended, make it mergeMapSettled',
   shared:
-    'two handlers get the same delivery, and the first to end would ack it for both. Use broadcast instead of share',
+    'two handlers get the same delivery, and the first to finish would ack it for both. Use broadcast instead of share',
 }
 
 /** Each consumer has its own reporter. */

@@ -12,9 +12,9 @@ export function exposureOf(home: Home, to: object | undefined, field: string): E
   const [own, target] = [ownCodec(home.options.codec), to && openQueueOf(to)]
   if (!own || !target || target.options.codec) return undefined
   const message =
-    `${field} names no codec, but queue ${describeValue(home.name)} has the codec ${describeValue(own.name)}. ` +
-    `Give queue ${describeValue(target.name)} that codec too, or codec: json() to store its messages readable. ` +
-    'A queue keeps its first codec, so if that one exists already as JSON, only a queue with a new name can encrypt'
+    `the queue in ${field} has no codec option, so it would store payloads as plain JSON, but queue ${describeValue(home.name)} has the codec ${describeValue(own.name)}. ` +
+    `Give queue ${describeValue(target.name)} that codec too, or pass codec: json() if plain JSON is intended. ` +
+    'A queue cannot change its codec, so if it already exists with JSON, encrypting needs a queue with a new name'
   return new InvalidOptionError(field, target.name, 'a queue with a codec', message)
 }
 

@@ -21,9 +21,9 @@ export interface RepairedLetter extends LetterContent {
 }
 
 const CONVERTED_TWICE =
-  "has the schema's output, which the schema would convert again. Start from the stored input with " +
-  'deadLetters.requeue(id, { repair }). A routed letter keeps that input under all: true, ' +
-  'and its worker gets that input if the other queue has no schema'
+  "has the schema's output, which the schema would convert again. Repair the stored input instead, with " +
+  'deadLetters.requeue(id, { repair }). A routed dead letter keeps that input if you use deadLetter({ to, all: true }), ' +
+  'and a worker of the "to" queue receives that input if that queue has no schema'
 
 /** Checks a letter that returns to `home` with the bytes `repaired`. Returns a warning if this process cannot check it. */
 export async function checkRepair(

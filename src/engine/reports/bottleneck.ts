@@ -182,7 +182,7 @@ function starved(sources: Readings, readings: Readings): Finding {
 function busyProcess(share: number): Finding {
   return {
     kind: 'process',
-    sentence: `This process runs code ${percent(share)} of the time.`,
+    sentence: `The event loop of this process is busy ${percent(share)} of the time.`,
     change: 'more-processes',
   }
 }
@@ -203,11 +203,11 @@ const LIMITS = new Map<string, { readonly change?: Finding['change']; readonly w
 const STOPPED: Finding = {
   kind: 'no-messages',
   sentence: 'The sources have stopped.',
-  remedy: 'The last messages are still at work, so change nothing.',
+  remedy: 'The last messages are still being processed, so change nothing.',
 }
 
 const UNEXPLAINED: Finding = {
   kind: 'step',
   sentence:
-    'No step works to its capacity. They wait for each other, for batches to fill, or for other code, such as a loop or an RxJS operator.',
+    'No step is at its capacity. The steps wait for each other, for batches to fill, or for other code, such as a loop or an RxJS operator.',
 }

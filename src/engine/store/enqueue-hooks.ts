@@ -89,7 +89,7 @@ export async function passEnqueue(
     const own = new HookCall(queue, passed.map(copyOf), cause)
     const { inner } = await around(name, (guarded) => noting(() => hook(own, guarded)), checked, warn)
     // Otherwise a `forward` would ack a message that is stored nowhere.
-    if (!inner) throw new MiddlewareError(`${name} ended without calling next(). To refuse messages, throw`)
+    if (!inner) throw new MiddlewareError(`${name} ended without calling next(). To refuse messages, throw an error`)
     return inner
   }
   return await pass(0, given)
@@ -128,7 +128,7 @@ export function passAhead(
 /** For a call that returns at once. Throws, and stores nothing, unless every middleware calls `next()` in this tick. */
 export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (passed: Entries) => Enqueued): Enqueued {
   const tooLate = () =>
-    new MiddlewareError('enqueueIn() returns at once, but an async middleware has refused the message, or still waits')
+    new MiddlewareError('enqueueIn() is synchronous, but an async middleware has refused the message, or has not called next() yet')
   let stored: Enqueued | undefined
   let thrown: { readonly error: unknown } | undefined
   const storeAtOnce: Store = async (passed) => {

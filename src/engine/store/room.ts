@@ -43,7 +43,7 @@ export function rethrowRefusal(error: unknown, messages: readonly NewMessage[]):
   const needed = distinct.reduce((sum, message) => sum + (error.limit === 'maxBytes' ? sizeOf(message) : 1), 0)
   if (needed > error.maximum) {
     Object.defineProperty(error, PERMANENT, { value: true })
-    error.message = describeFullQueue(error, `This call alone needs ${needed}. Enqueue less at once`)
+    error.message = describeFullQueue(error, `This call alone needs ${needed}. Split it into smaller calls`)
   }
   throw error
 }

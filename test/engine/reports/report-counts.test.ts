@@ -179,7 +179,7 @@ it('is plain JSON, and the sum of several workers can be judged', () =>
     expect(judge(sumFigures([reports[0]]))).toEqual(reports[0])
     const { steps, bottleneck } = judge(sumFigures(reports))
     expect(steps).toMatchObject([{ lanes: 1 }, { lanes: 4, perSecond: 40, working: 1 }])
-    expect(bottleneck.sentence).toBe('"handler" has failed in 10 of 40 attempts, last with Error: 401.')
+    expect(bottleneck.sentence).toBe('"handler" has failed in 10 of 40 attempts, most recently with Error: 401.')
   }))
 
 it('the sum takes its last error from a worker whose calls have failed in this report', () =>

@@ -308,8 +308,8 @@ describe('a checkpoint', () => {
 describe('the process warns at a stop', () => {
   const plain = flatMapPayload(upTo)
   it.each([
-    ['many rows', [plain, mergeMap(worker(1), 100)], 12, 'give the split the option resumable'],
-    ['slow rows', [plain, mergeMap(worker(1_000), 1)], 7_000, 'give the split the option resumable'],
+    ['many rows', [plain, mergeMap(worker(1), 100)], 12, 'pass { resumable: true } to the split'],
+    ['slow rows', [plain, mergeMap(worker(1_000), 1)], 7_000, 'pass { resumable: true } to the split'],
     ['rows with results', [rows, mergeMap(() => wait(1_000), 1, { storeResult: true })], 7_000, 'store no results'],
     [
       'inner rows',

@@ -81,7 +81,7 @@ describe('if a service hangs', () => {
   it('a circuit whose window is too short warns', async () => {
     expect(await play(6, { windowMs: 10_000 }, timesOut(Boolean), 40_000)).toEqual({
       events: [],
-      warnings: [expect.stringMatching(/cannot open, .* 5 calls .* 20000 ms apart, and its windowMs is 10000/)],
+      warnings: [expect.stringMatching(/cannot open, .* 5 calls .* spread over 20000 ms, .* its windowMs of 10000/)],
     })
   })
 

@@ -193,7 +193,7 @@ it.each([...KEYED.slice(0, 2)])('%s flushes a batch whose parts block the key of
 
 it.each([
   ['Check the field', { by: () => undefined }],
-  ['Enqueue the messages with a key', {}],
+  ['Pass { key } to enqueue()', {}],
 ])('the warning of missing keys says: %s', (remedy, options) =>
   marbles(async (helpers) => {
     const onWarning = vi.fn()

@@ -106,7 +106,7 @@ describe.each([
       const lately = (key) => fleet.callsOf(key).filter(({ at }) => at > 7_000)
       expect(['known', 'new'].map((key) => peakOf(lately(key), 1_000))).toEqual([4, 2])
       expect(fleet.callsOf('new')[0].at).toBeLessThan(1_100)
-      expect(fleet.warnings[0]).toContain('goes on with the limit 2 for key "new"')
+      expect(fleet.warnings[0]).toContain('keeps using the limit 2 for key "new"')
       expect(fleet.warnings[0]).toContain(text)
       expect(fleet.failures).toEqual([])
     }),

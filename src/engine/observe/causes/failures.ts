@@ -1,4 +1,4 @@
-/** The warnings of attempts and calls that have failed. */
+/** The texts of the warnings about failed attempts, dead letters, outages and errors in background calls. */
 import { LeaseLostError } from '../../../contract/errors/errors.ts'
 import type { Failure } from '../../../contract/monitoring/events.ts'
 import { describeName, stepTitle } from '../../../contract/text/safe-text.ts'
@@ -6,9 +6,9 @@ import type { Causes, OfError, OfMessage } from './cause.ts'
 import { describePlace, describeReason, describeWork } from './describe.ts'
 
 export const OUTLAST_ADVICE =
-  'With runWorker or outlastOutages, messages wait out an outage like this one, and lose no attempt.'
+  'This error looks like an outage. With runWorker or outlastOutages, messages would wait for the service to recover, without using attempts.'
 
-/** `'total'`: no call of the step has succeeded since the outage began. */
+/** How much of a step an outage affects. `'total'` means that no call has succeeded since the outage began. */
 export type Extent = 'partial' | 'total'
 
 export interface Outage extends Pick<Failure, 'id' | 'key'> {
@@ -18,7 +18,7 @@ export interface Outage extends Pick<Failure, 'id' | 'key'> {
   readonly reason: string
   readonly seemsDown: boolean
   readonly isBug: boolean
-  /** The step still works for other keys. */
+  /** `true` if the outage affects only this key, while the step still succeeds for other keys. */
   readonly isOfKey: boolean
 }
 
@@ -45,49 +45,72 @@ export const FAILURES = {
     text: describeFailure,
     advice: adviseOnFailure,
   },
-  /** Under `runWorker`, many new messages in a row have failed in one step, and not because of an outage. */
+  /**
+   * Under `runWorker`, many new messages in a row have failed in the same step, with errors that do not count as an
+   * outage. The cause is probably the host, its credentials or a deploy.
+   */
   'all-calls': {
     code: 'MILLRACE_FAILED',
     per: 'step',
     text: describeMassFailure,
   },
-  /** A message has failed for good. If its error looks like an outage, the warning suggests `outlastOutages`. Event: `failed`. */
+  /**
+   * A message has failed permanently. If its error looks like an outage, the warning suggests `outlastOutages`. Event:
+   * `failed`.
+   */
   'last-attempt': {
     code: 'MILLRACE_DEAD_LETTER',
     text: describeFailure,
     advice: adviseOnFailure,
   },
-  /** `setAside` has moved a bad part to another queue. Event: `failed`. */
+  /** A part of a split message has failed, and `setAside` has moved it to another queue. Event: `failed`. */
   'set-aside': {
     code: 'MILLRACE_DEAD_LETTER',
     per: 'setAsideTo',
     text: describeFailure,
     advice: adviseOnFailure,
   },
-  /** A payload does not decode. Event: `decode-failed`. */
+  /**
+   * The queue's codec or schema has rejected a stored payload, so the message has become a dead letter. Event:
+   * `decode-failed`.
+   */
   'decode-failed': {
     code: 'MILLRACE_DEAD_LETTER',
-    text: ({ error }: OfError) => `${describeReason(error)}. It is a dead letter now.`,
+    text: ({ error }: OfError) =>
+      `${describeReason(error)}. The message cannot be decoded. It is a dead letter now.`,
   },
   'codec-unavailable': {
     code: 'MILLRACE_CODEC_UNAVAILABLE',
     text: ({ id, error }: OfMessage & OfError) =>
-      `message ${describeName(id)} waits for a codec or a schema: ${describeReason(error)}. Millrace keeps trying.`,
+      `message ${describeName(id)} cannot be decoded yet, because its codec or schema is unavailable: ` +
+      `${describeReason(error)}. The message waits without using an attempt, and Millrace keeps trying.`,
   },
-  /** A routed dead letter has lost its stored payload, and this process cannot validate the new payload. */
+  /**
+   * A routed dead letter is being sent back to its original queue with a repaired payload. A schema or a codec had
+   * converted its payload on the way out, and this process cannot check that the repaired payload has the form that the
+   * original queue expects.
+   */
   'unchecked-repair': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
     text: ({ id }: OfMessage) =>
-      `a schema or a codec had changed the payload of dead letter ${describeName(id)}, so a value that was copied from the letter ` +
-      'may arrive wrong. To keep payloads as they were stored, route with all: true to a queue of the same codec.',
+      `dead letter ${describeName(id)} is being sent back with a repaired payload, but a schema or a codec had ` +
+      'converted its payload when it was routed. Values that you copied from the dead letter may arrive wrong, so ' +
+      'check the result. To keep payloads exactly as stored, use deadLetter({ to, all: true }) with a queue that ' +
+      'has the same codec.',
   },
-  /** The calls of a step have failed for some seconds, and their messages wait. */
+  /**
+   * The calls of a step have been failing for several seconds, and Millrace treats that as an outage. Their messages
+   * wait without using attempts.
+   */
   outage: {
     code: 'MILLRACE_OUTAGE',
     per: ['step', 'extent'],
     text: describeOutage,
   },
-  /** A closure of a workflow waits for its service. */
+  /**
+   * A `run.do` callback of a workflow keeps failing, and Millrace treats that as an outage. The step waits without
+   * using attempts.
+   */
   'step-outage': {
     code: 'MILLRACE_OUTAGE',
     text: ({
@@ -98,44 +121,60 @@ export const FAILURES = {
       ...work
     }: OfWaitingStep & Pick<Outage, 'reason' | 'isBug'> & { needsPerKey: boolean }) =>
       `${describeWork(work)} ${describeWait(isBug)}, and loses no attempt. ` +
-      (needsPerKey ? 'One key can fill all lanes and places, so give the workflow a perKey.concurrency. ' : '') +
+      (needsPerKey ? 'The waiting runs of one key can occupy all concurrency slots, so set perKey.concurrency on the workflow. ' : '') +
       `Its calls have failed for ${Math.round(ms / 1_000)} s: ${reason}`,
   },
-  /** Without `outlastOutages`, a closure keeps throwing a `RetryAfter` that specifies no delay. */
+  /**
+   * A `run.do` callback keeps throwing a `RetryAfter` that specifies no delay. Without `outlastOutages`, the step is
+   * then retried every second, with no backoff.
+   */
   'step-refused': {
     code: 'MILLRACE_OUTAGE',
     text: ({ ms, ...work }: OfWaitingStep) =>
-      `${describeWork(work)} has been refused for ${Math.round(ms / 60_000)} min. Its RetryAfter names no wait, so the step runs ` +
-      'each second. With runWorker or outlastOutages, that wait grows.',
+      `${describeWork(work)} has been throwing RetryAfter for ${Math.round(ms / 60_000)} min. That RetryAfter ` +
+      'specifies no delay, so the step is retried every second. To back off, pass a delay, or use runWorker or ' +
+      'outlastOutages.',
   },
   'circuit-opened': {
     code: 'MILLRACE_CIRCUIT_OPENED',
     text: ({ error, halfOpenAfterMs }: OfError & { halfOpenAfterMs: number }) =>
-      `the circuit has opened, because too many attempts fail: ${describeReason(error)}. Nothing is claimed for ${halfOpenAfterMs} ms.`,
+      `the circuitBreaker has opened, because too many attempts have failed: ${describeReason(error)}. This worker ` +
+      `claims no messages for ${halfOpenAfterMs} ms, and then tests whether the service has recovered.`,
   },
-  /** All calls fail, but too slowly for the `windowMs` of a `circuitBreaker`, so the circuit cannot open. */
+  /**
+   * All calls fail, but too few of them fall within the `windowMs` of a `circuitBreaker`, so the circuit never opens.
+   */
   'circuit-window': {
     code: 'MILLRACE_ERROR',
     text: ({ failures, spanMs, windowMs }: Record<'failures' | 'spanMs' | 'windowMs', number>) =>
-      `a circuitBreaker cannot open, although its last ${failures} calls have all failed. They were ${Math.round(spanMs)} ms apart, ` +
-      `and its windowMs is ${windowMs}. Raise windowMs, or lower failures.`,
+      `a circuitBreaker cannot open, although its last ${failures} calls have all failed. Those failures were ` +
+      `spread over ${Math.round(spanMs)} ms, but it only counts failures within its windowMs of ${windowMs}. Raise ` +
+      '"windowMs", or lower "failures".',
   },
-  /** A call in the background has failed, such as an ack that the store has refused. Event: `error`. */
+  /**
+   * A call that Millrace made in the background has failed. For example, the store has rejected an ack. Event: `error`.
+   */
   background: {
     code: 'MILLRACE_ERROR',
     text: ({ error }: OfError) => describeReason(error),
   },
-  /** Your function in a failure policy, in `outlastOutages` or in the `key` of a broker source has thrown. Event: `error`. */
+  /**
+   * One of your callbacks has thrown: in a failure policy such as `retryLater`, in `outlastOutages`, or in the `key`
+   * option of a broker source. Event: `error`.
+   */
   callback: {
     code: 'MILLRACE_ERROR',
     text: ({ error }: OfError) => describeReason(error),
   },
-  /** A middleware has thrown too late to change the outcome of its call. Event: `error`. */
+  /**
+   * A middleware has thrown after the outcome of the call that it wraps was already decided, so the error has no effect
+   * on that call. Event: `error`.
+   */
   middleware: {
     code: 'MILLRACE_ERROR',
     text: ({ error }: OfError) => describeReason(error),
   },
-  /** A `cleanUp` has failed. Event: `error`. */
+  /** The `cleanUp` callback of a split has thrown. Event: `error`. */
   'clean-up': {
     code: 'MILLRACE_ERROR',
     text: ({ id, error }: OfMessage & OfError) =>
@@ -153,8 +192,8 @@ function describeMassFailure({ step, count, error }: MassFailure): string {
 function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, isBug, ...message }: Outage): string {
   const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
   const scope = isOfKey ? ' for this key' : ''
-  const advice = seemsDown ? `The service seems to be down${scope}` : 'If its service is up, the message may be bad'
-  const limit = seemsDown ? '' : ' The wait may last for outlastOutages.maxMs, a day by default.'
+  const advice = seemsDown ? `The service seems to be down${scope}` : 'If the service is up, the message itself may be bad'
+  const limit = seemsDown ? '' : ' It can wait for up to outlastOutages.maxMs (a day by default).'
   return (
     `${describeWork(message)} ${describeWait(isBug)} in ${describeName(stepTitle(step))}, and loses no attempt. ` +
     `Its failures began ${Math.round(ms / 1_000)} s ago.${others}${limit} ${isBug ? 'Deploy a fix, or roll back' : advice}: ${reason}`

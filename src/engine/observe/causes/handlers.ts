@@ -1,120 +1,156 @@
-/** The warnings of what a handler or a stage does with its message. */
+/** The texts of the warnings about handlers and stages: unsettled messages, hung calls, early acks and changed payloads. */
 import { describeName, stepTitle } from '../../../contract/text/safe-text.ts'
 import type { Causes, OfMessage } from './cause.ts'
 import { describeWork } from './describe.ts'
 
 const WAYS_TO_SETTLE = {
-  receive: 'Call delivery.ack() when its work is done. Until then, long work calls delivery.progress().',
+  receive: 'Call delivery.ack() when the work is done. If the work takes long, call delivery.progress() meanwhile.',
   loop:
     'In a loop, call delivery.ack() when the work on a message is done, also for a message that you skip. ' +
-    'To save several messages at once, loop over batch, and ack after the save.',
+    'To save several messages at once, use the batch() operator, and ack after the save.',
   pipeline:
-    'End the pipeline in a handler: mapPayload never acks. ' +
-    'If it has one, import mergeMap and filter from millrace, not from rxjs. To gather messages, use batch. ' +
+    'End the pipeline in a handler, such as mergeMap(work), because mapPayload never acks. ' +
+    'If it already has a handler, import mergeMap and filter from millrace, not from rxjs. ' +
+    'To collect several messages, use batch(). ' +
     'For other operators, see millrace/docs/manual/rxjs.md.',
   'before-handler':
-    'An RxJS operator upstream of the handler holds it or has lost it. To gather messages, use batch. To change them, ' +
-    'use mapPayload. To drop them, use the filter of millrace. ' +
+    'An RxJS operator upstream of the handler is holding the message, or has dropped it. ' +
+    'To collect messages, use batch(). To transform them, use mapPayload(). ' +
+    'To drop them, use the filter of millrace, not of rxjs. ' +
     'For exhaustMap and others, see millrace/docs/manual/rxjs.md.',
 }
 
-/** How user code has received a message. */
+/** How user code has received a message. It selects the advice of the `unsettled` warning. */
 export type Reader = keyof typeof WAYS_TO_SETTLE
 
 interface LongCall {
   /** The `name` of the step, or else the name of its function or its operator. */
   readonly step: string
-  /** The message, or the first message of a batch. A call for the result of an earlier handler has none. */
+  /** The message, or the first message of a batch. `undefined` if the call processes an earlier handler's result. */
   readonly id: string | undefined
   readonly runningMs: number
-  /** `undefined` for the default. */
+  /** `undefined` if the source uses the default `maxLeaseMs`. */
   readonly maxLeaseMs: number | undefined
 }
 
 export const HANDLERS = {
   /**
-   * Your code has received a message, and does not settle it. A pipeline must end in a handler, because a stage such as
-   * `mapPayload` does not ack. If it has one, the cause is an RxJS operator. The `mergeMap` and `concatMap` of RxJS never ack,
-   * so import those of Millrace. Its `filter`, `partition`, `map` and `scan` lose deliveries, so use Millrace's `filter`,
-   * `route` and `mapPayload`. If `toArray` or `bufferCount` waits for more messages, use `batch`. Event: `stalled`.
+   * Your code has received a message, but has not acked, failed or released it. Check that the pipeline ends in a
+   * handler, because a stage such as `mapPayload` does not ack. If it does end in a handler, the cause is an RxJS
+   * operator. RxJS's `mergeMap` and `concatMap` never ack, so import them from Millrace instead. RxJS's `filter`,
+   * `partition`, `map` and `scan` lose deliveries, so use Millrace's `filter`, `route` and `mapPayload`. If `toArray`
+   * or `bufferCount` is waiting for more messages, use `batch`. Event: `stalled`.
    */
   unsettled: {
     code: 'MILLRACE_STALLED',
     text: ({ id, reader }: OfMessage & { reader: Reader }) =>
-      `message ${describeName(id)} was delivered, but nobody settles it. ${WAYS_TO_SETTLE[reader]}`,
+      `message ${describeName(id)} was delivered, but cannot finish, because nobody settles it. ` +
+      `${WAYS_TO_SETTLE[reader]}`,
   },
-  /** An RxJS operator has dropped a delivery, and the flow has worked on others for a whole lease. Event: `stalled`. */
+  /**
+   * An RxJS operator, such as RxJS's `filter`, has dropped a delivery without settling it. Millrace assumes this once
+   * the flow has processed other messages for a whole lease. The message loses an attempt. Event: `stalled`.
+   */
   dropped: {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `an RxJS operator has dropped message ${describeName(id)}, which so loses an attempt. To drop messages, import filter ` +
-      'from millrace. If your code acks in the background, call delivery.progress() meanwhile, or give the source a credit.',
+      `an RxJS operator has dropped message ${describeName(id)} without acking it, which costs the message an ` +
+      'attempt. To drop messages, import filter from millrace instead of rxjs. If your code acks in the ' +
+      `background, call delivery.progress() until it acks, or set the source's "credit" option.`,
   },
-  /** A handler has shown no progress for `maxLeaseMs`, or by default for an hour. Event: `stuck`. */
+  /**
+   * A handler has not reported progress for `maxLeaseMs`, or for an hour if that option is not set. It may be hanging.
+   * Event: `stuck`.
+   */
   'no-progress': {
     code: 'MILLRACE_STUCK',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} shows no progress. Its lease ends after maxLeaseMs, by default a day. ` +
-      'Long work must call delivery.progress(), and a call that may hang needs a timeoutMs.',
+      `the handler of message ${describeName(id)} has not reported progress for a long time, and may be hanging. ` +
+      'The worker loses the message after maxLeaseMs without progress (a day by default). If the work is just ' +
+      'long, call delivery.progress() regularly. If a call can hang, set timeoutMs.',
   },
-  /** A running worker has not renewed a lease in time. Event: `lease-expired`. */
+  /**
+   * A running worker has failed to renew a lease before it expired, for example because the event loop was blocked.
+   * Event: `lease-expired`.
+   */
   'not-renewed': {
     code: 'MILLRACE_STUCK',
     text: ({ id }: OfMessage) =>
-      `the lease of ${describeName(id)} was not renewed in time, so its attempt is lost even if its work succeeds. ` +
-      "If the store is up, your code may block the event loop, or hold all connections of the backend's pool. " +
-      'In a loop that computes, await delivery.progress(). Otherwise use a thread, a larger pool or a longer leaseMs.',
+      `the lease of message ${describeName(id)} was not renewed in time, so this attempt is lost even if its work ` +
+      'succeeds. If the store is up, your code may be blocking the event loop, or holding all connections of the ' +
+      "backend's pool. In a CPU-heavy loop, await delivery.progress() regularly. Otherwise use a worker thread, a " +
+      'larger pool or a longer leaseMs.',
   },
-  /** The grace period of a cancel has ended while a handler still worked on an acked message, as under `autoAck`. */
+  /**
+   * The grace period of a shutdown has expired while a handler was still working on a message that was already acked,
+   * for example under `autoAck`. The unfinished work does not run again.
+   */
   'acked-work-cut': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} is acked, but a cancel has aborted its unfinished work, which will not run again. ` +
-      'Raise graceMs, or ack only after the work.',
+      `message ${describeName(id)} is acked, but a shutdown has aborted its handler before it finished. The ` +
+      'unfinished work will not run again. Raise graceMs, or ack only after the work is done.',
   },
-  /** A cancel has dropped acked messages that waited in operators upstream of their handler, as under `autoAck`. */
+  /**
+   * A shutdown or an unsubscribe has dropped messages that were already acked, for example under `autoAck`, but were
+   * still waiting in operators upstream of their handler.
+   */
   'acked-dropped': {
     code: 'MILLRACE_GIVEN_UP',
     sums: 'count',
     text: ({ count }: { count: number }) =>
-      `a stop or an unsubscribe has dropped up to ${count} acked ${count === 1 ? 'message' : 'messages'} ` +
-      'that waited in an operator upstream of the handler. They will not come again. To lose none, ack only after the work.',
+      `a shutdown or an unsubscribe has dropped up to ${count} acked ${count === 1 ? 'message' : 'messages'} that ` +
+      'waited in an operator upstream of the handler. Acked messages are not redelivered, so their work is lost. ' +
+      'To avoid this, ack only after the work is done.',
   },
-  /** Under `autoAck`, an RxJS operator that waits has let the source ack many messages before their work. */
+  /**
+   * Under `autoAck`, an RxJS operator is buffering messages, so the source has acked many messages whose handler has
+   * not run yet. A crash or a shutdown loses them.
+   */
   'acked-ahead': {
     code: 'MILLRACE_ACKS_EARLY',
     text: ({ count }: { count: number }) =>
-      `autoAck has acked ${count} messages ahead of the handler, because an RxJS operator takes all that it gets. ` +
-      "A crash or a stop loses them. Put Millrace's mergeMap directly after the source, or ack only after the work.",
+      `autoAck has acked ${count} messages ahead of the handler, because an RxJS operator buffers them without ` +
+      "backpressure. A crash or a shutdown would lose these messages. Put Millrace's mergeMap directly after the " +
+      'source, or turn autoAck off.',
   },
   /**
-   * Acked messages wait in RxJS's `concatMap` or `mergeMap`, and none of its calls has finished for a long time. So the worker no longer
-   * pauses for that operator.
+   * The results of acked messages are waiting in RxJS's `concatMap` or `mergeMap`, and none of that operator's calls
+   * has finished for a long time. The worker has stopped waiting for the operator, so more results pile up in memory.
    */
   'results-ahead': {
     code: 'MILLRACE_ACKS_EARLY',
     text: ({ pausedMs }: { pausedMs: number }) =>
       `no call in an RxJS concatMap or mergeMap has finished for ${pausedMs / 1000} s, so the worker stops waiting for that operator. ` +
       'It now acks messages whose results pile up in memory, and a crash or a shutdown loses those results. ' +
-      "Make the slow call the handler, with Millrace's concatMap or mergeMap, and do the earlier work in mapPayload.",
+      "Run the slow call in Millrace's concatMap or mergeMap, and move the work before it into mapPayload.",
   },
-  /** A handler has settled its message, and has then run for the default `maxLeaseMs` without progress. Event: `given-up`. */
+  /**
+   * A handler has settled its message, and has then kept running for an hour without reporting progress. It is not
+   * aborted, but no longer counts towards `concurrency`. Applies if `maxLeaseMs` is not set. Event: `given-up`.
+   */
   'outlasts-lane': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `the handler of the settled message ${describeName(id)} has shown no progress for an hour. It continues, and its lane takes ` +
-      'the next call. Long work must call delivery.progress(). To abort such work, set timeoutMs.',
+      `the handler of message ${describeName(id)} has settled its message, and has then reported no progress for ` +
+      'an hour. It continues to run, but no longer counts towards the concurrency limit. If the work is just long, ' +
+      'call delivery.progress() regularly. To abort such a handler, set timeoutMs.',
   },
-  /** A handler has settled its message, and has then run for the `maxLeaseMs` of its source without progress. Event: `given-up`. */
+  /**
+   * A handler has settled its message, and has then kept running for the source's `maxLeaseMs` without reporting
+   * progress. Millrace has aborted it. Event: `given-up`.
+   */
   'max-lease': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `maxLeaseMs has aborted the handler of the settled message ${describeName(id)}, and its lane takes the next call. ` +
-      'Long work must call delivery.progress(), or needs a larger maxLeaseMs.',
+      `maxLeaseMs has aborted the handler of message ${describeName(id)}, which had settled its message and then ` +
+      'kept running without reporting progress. Its concurrency slot now takes the next call. If the work is just ' +
+      'long, call delivery.progress() regularly, or raise maxLeaseMs.',
   },
   /**
-   * A handler has timed out or lost its message, and has not returned within `graceMs`. After `queue.cancel`, it has five minutes by
-   * default. Event: `given-up`.
+   * A handler's signal has aborted, because the handler timed out or lost its message, but the handler has not returned
+   * within `graceMs`. After `queue.cancel()`, the default limit is five minutes. Millrace reuses its concurrency slot.
+   * Event: `given-up`.
    */
   'given-up': {
     code: 'MILLRACE_GIVEN_UP',
@@ -125,46 +161,61 @@ export const HANDLERS = {
   'runs-alone': {
     code: 'MILLRACE_RUNS_ALONE',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} has lost its lease twice, and may kill or block its process. So it runs alone, or first in a small batch.`,
+      `message ${describeName(id)} has lost its lease twice, so it may be crashing or blocking its worker. To ` +
+      'protect other messages, the worker now runs it alone, or first in a small batch. Check whether its handler ' +
+      'runs out of memory or blocks the event loop.',
   },
-  /** A handler follows a handler, which RxJS operators have hidden until the first ack. Event: `acks-early`. */
+  /**
+   * The pipeline has two handlers in a row, so the first one acks before the second one runs. RxJS operators between
+   * them kept Millrace from detecting this before the first ack. Event: `acks-early`.
+   */
   'second-handler': {
     code: 'MILLRACE_ACKS_EARLY',
     text: () =>
-      'a handler follows a handler. The first one acks, so a crash or a failure in the second loses the work. ' +
-      'Make the first a stage: mapPayload(work, { concurrency }). If the early ack is intended, make it mergeMapSettled.',
+      'the pipeline has two handlers in a row. The first handler acks the message, so a crash or a failure in the ' +
+      'second is not retried. Replace the first with a stage, which does not ack: mapPayload(work, { concurrency ' +
+      '}). If the early ack is intended, make it mergeMapSettled.',
   },
-  /** Your code has changed a payload in place, and a repeated call gets the changed payload. */
+  /** Your code has mutated a payload, and a call that is repeated in the worker gets the mutated payload. */
   'before-retry': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
-    text: ({ id }: OfMessage) => describeChange(id, 'the call now runs again with the changed payload'),
+    text: ({ id }: OfMessage) => describeChange(id, 'The call now runs again with the changed payload'),
   },
-  /** Your code has changed a payload in place, so its message goes back to the queue. A result that the payload kept is lost. */
+  /**
+   * Your code has mutated a payload, so its message returns to the queue instead of repeating the call in the worker.
+   * Any result that your code kept in the payload is lost.
+   */
   'undone-change': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
-    text: ({ id }: OfMessage) => describeChange(id, 'the message starts again, so it may repeat finished work'),
+    text: ({ id }: OfMessage) => describeChange(id, 'The message therefore returns to the queue, and may repeat finished work'),
   },
-  /** Your code has changed a payload in place, and a repeated call gets a copy without that change. */
+  /** Your code has mutated a payload, so a call that is repeated in the worker gets a copy with the original fields. */
   'copied-payload': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
     text: ({ id }: OfMessage) =>
       describeChange(
         id,
-        'the call runs again on a copy with the fields from before its first try. Writes to that copy do not reach the original',
+        'The call now runs again on a copy that has the original fields. Writes to that copy do not reach the original',
       ),
   },
-  /** Your code has changed an instance that cannot be copied, in a split that cannot resume. Millrace has undone that change. */
+  /**
+   * Your code has mutated a class instance that Millrace cannot copy, in a split that is not resumable. Before
+   * repeating the call, Millrace has written the original fields back into the instance.
+   */
   'restored-payload': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
     text: ({ id }: OfMessage) =>
-      describeChange(id, 'Millrace has written the old fields back, because the split is not resumable'),
+      describeChange(id, 'Millrace has written the old fields back, so that it can repeat the call'),
   },
-  /** Your code has changed a payload in place, and `setAside` stores the changed payload. */
+  /** Your code has mutated the payload of a part, so `setAside` stores the mutated payload instead of the original. */
   'before-set-aside': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
-    text: ({ id }: OfMessage) => describeChange(id, 'setAside gets the changed item'),
+    text: ({ id }: OfMessage) => describeChange(id, 'So setAside stores the changed item instead of the original'),
   },
-  /** Under `runWorker`, a call has run for a minute in a step without `timeoutMs`. */
+  /**
+   * Under `runWorker`, a call has been running for a minute in a step that has no `timeoutMs`. If the call hangs, it
+   * blocks a concurrency slot until `maxLeaseMs`.
+   */
   'no-timeout': {
     code: 'MILLRACE_STALLED',
     per: 'step',
@@ -173,7 +224,10 @@ export const HANDLERS = {
       `If the call hangs, it keeps its concurrency slot for ${maxLeaseMs === undefined ? '24 hours' : `${maxLeaseMs / 1_000} s`} (maxLeaseMs). ` +
       'To end it sooner, set timeoutMs, and pass delivery.signal to the work.',
   },
-  /** A signal has stopped each `runWorker` of the process, and a few seconds later the process still runs. */
+  /**
+   * A signal such as SIGTERM has stopped every `runWorker` of the process, but a few seconds later the process has not
+   * exited. Something else, such as a server or a connection, keeps it alive.
+   */
   'no-exit': {
     code: 'MILLRACE_STUCK',
     text: ({ open }: { open: readonly string[] }) =>
@@ -184,7 +238,7 @@ export const HANDLERS = {
 
 function describeChange(id: string, consequence: string): string {
   return (
-    `a step or other code has changed a payload of message ${describeName(id)} in place, and ${consequence}. ` +
-    'Leave the payload as it is, and work on a copy: { ...payload, price }, or structuredClone(payload) for a nested field.'
+    `your code has mutated a payload of message ${describeName(id)}. ${consequence}. ` +
+    'Change a copy instead: { ...payload, price }, or structuredClone(payload) for a nested field.'
   )
 }

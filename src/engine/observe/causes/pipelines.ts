@@ -1,93 +1,137 @@
-/** The warnings of how a pipeline is built, read and stopped. */
+/** The texts of the warnings about how a pipeline is composed, consumed and shut down. Most involve RxJS operators. */
 import type { PrefetchObstacle } from '../../../contract/monitoring/events.ts'
 import { describeName } from '../../../contract/text/safe-text.ts'
 import type { Causes, OfError, OfMessage } from './cause.ts'
 import { describeReason } from './describe.ts'
 
 const RESULTS_LOST =
-  'Any results that they held are lost, and their messages are acked. ' +
-  'Do work that must not be lost in the handler, and the work before it in mapPayload(work, { concurrency }).'
+  'Any results that those operators held are lost, because their messages are already acked. ' +
+  'If that work must not be lost, do it in the handler, and move the earlier work into mapPayload(work, { concurrency }).'
 
 const PREFETCH_OBSTACLES: Record<PrefetchObstacle, string> = {
-  autoAck: 'with autoAck a crash would lose the waiting messages',
-  rate: 'waiting messages could begin faster than the rate allows',
-  maxClaimed: 'waiting messages would use up maxClaimed',
-  maxDeliveries: 'with maxDeliveries below 3 crashes could make dead letters of waiting messages',
-  reserve: 'waiting messages would take the lanes of a reserve',
+  autoAck: 'autoAck is on, so a crash would lose the prefetched messages',
+  rate: 'the queue has a rate, and prefetched messages could start faster than the rate allows',
+  maxClaimed: 'prefetched messages would use up the limit maxClaimed',
+  maxDeliveries: 'maxDeliveries is below 3, so crashes could turn prefetched messages into dead letters',
+  reserve: 'prefetched messages would take the concurrency slots that "reserve" keeps free',
 }
 
 export const PIPELINES = {
-  /** Your code holds as many unsettled deliveries as the source allows. */
+  /**
+   * Your code holds as many unsettled deliveries as the source allows, so the source delivers no more until one is
+   * settled.
+   */
   credit: {
     code: 'MILLRACE_CREDIT',
     text: ({ limit }: { limit: number }) =>
-      `${limit} deliveries are unsettled, so no more come. Settle each, or give the source a larger credit. To gather messages, use batch instead.`,
+      `${limit} deliveries are unsettled, which is the source's limit, so it delivers no more messages. Ack, fail ` +
+      `or release each delivery, or raise the source's "credit" option. To collect several messages before acking ` +
+      'them, use batch().',
   },
-  /** The operator cannot ask for more messages, because its function does not use `handle`. */
+  /**
+   * Messages are processed one at a time, whatever concurrency you gave RxJS's `mergeMap`. Import `mergeMap` from
+   * Millrace instead, or wrap your function in `handle`. If you ack manually, set the source's `credit` option to the
+   * concurrency that you want. The cause is that an RxJS operator cannot tell the source how many messages it can take.
+   */
   'no-handle': {
     code: 'MILLRACE_CREDIT',
     text: () =>
-      'an RxJS operator acks nothing, and gets one message at a time. Import mergeMap or concatMap from millrace ' +
-      'instead of rxjs, or use handle(work). To drop messages, import filter from millrace. ' +
-      'If your code acks every message, give the source a credit.',
+      'this pipeline processes only one message at a time. To fix that, import mergeMap or concatMap from millrace ' +
+      'instead of rxjs, or wrap your function in handle(work). If you ack every message yourself, set the ' +
+      'concurrency with queue.source({ credit }). The cause is that an RxJS operator never acks, so the source ' +
+      'waits for your ack before it delivers the next message. If the operator is meant to drop messages, import ' +
+      'filter from millrace.',
   },
-  /** `switchMap` has cancelled a handler for the next message. */
+  /**
+   * RxJS's `switchMap` has cancelled a running handler when the next message arrived. The source now delivers one
+   * message at a time.
+   */
   switched: {
     code: 'MILLRACE_CREDIT',
     text: () =>
-      'switchMap has cancelled a handler for the next message, so messages now come one at a time. ' +
-      'Use concatMap or mergeMap.',
+      'switchMap has cancelled a running handler when the next message arrived. To prevent more cancellations, the ' +
+      'source now delivers one message at a time. Use concatMap or mergeMap instead.',
   },
-  /** Another operator, such as `timeout`, has cancelled a handler. */
+  /**
+   * An RxJS operator, such as `timeout`, has cancelled a running handler. That releases the message without counting an
+   * attempt, so it can return for ever. The source now delivers one message at a time.
+   */
   cancelled: {
     code: 'MILLRACE_CREDIT',
     text: () =>
-      'an RxJS operator, such as timeout, has cancelled a handler. Its message was released, ' +
-      'and may come back for ever, so messages now come one at a time. ' +
-      'To limit the time of a handler, write handle(work, { timeoutMs }).',
+      'an RxJS operator, such as timeout, has cancelled a running handler. Its message was released without using ' +
+      'an attempt, so it may come back for ever, and the source now delivers one message at a time. To limit how ' +
+      'long a handler runs, use handle(work, { timeoutMs }) instead.',
   },
-  /** An RxJS operator has passed a message on after its source had ended. */
+  /**
+   * An RxJS operator has passed a message on too late. An operator such as `take` had already unsubscribed from the
+   * source, and the grace period had expired, so the message returns to its queue.
+   */
   'too-late': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} goes back to its queue, because an RxJS operator has kept it for longer than the grace after leaving its source. ` +
-      'Give take and that operator to pipe one by one.',
+      `message ${describeName(id)} goes back to its queue unprocessed. An operator such as take has unsubscribed ` +
+      'from the source, and a later RxJS operator held the message until the grace period had expired. Pass take ' +
+      "and that operator to Millrace's pipe() as separate arguments, so that the source can wait for the message.",
   },
-  /** A `killSignal`, the end of the grace period or a stop before `until` has ended the operators. */
+  /**
+   * The operators downstream of the handler were stopped before they could complete. The cause is a `killSignal`, an
+   * expired grace period, or a shutdown before the source's `until` condition was met.
+   */
   grace: {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>
-      `a killSignal, the end of the grace or a stop before until has ended the operators downstream of the handler. ${RESULTS_LOST}`,
+      'the operators downstream of the handler were stopped before they could complete: a killSignal aborted, the ' +
+      `grace period expired, or a shutdown came before the "until" condition was met. ${RESULTS_LOST}`,
   },
-  /** The signal of the source has ended the operators. */
+  /**
+   * The `signal` option of the source has aborted, which ends the operators downstream of the handler with an error. To
+   * let them complete, pass the signal only to the sink.
+   */
   'source-signal': {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>
-      'the signal of the source has ended the operators downstream of the handler. ' +
-      `To let them complete, give it only to a sink, such as run(). If they must not, give the sink whenStopped: 'cut'. ${RESULTS_LOST}`,
+      'the signal of the source has aborted, which stopped the operators downstream of the handler before they ' +
+      `could complete. ${RESULTS_LOST} To let them complete at a shutdown, pass the signal only to the sink, such ` +
+      "as run(). If stopping them is intended, pass whenStopped: 'cut' to the sink.",
   },
-  /** The reader has unsubscribed from the flow. */
+  /**
+   * Your code has unsubscribed from the flow, or left its loop, while operators downstream of the handler were still
+   * working. Their results are lost.
+   */
   unsubscribed: {
     code: 'MILLRACE_RESULTS_CUT',
     text: () =>
-      `your code has left the flow while operators downstream of the handler were at work. Stop it with the signal of run(). ${RESULTS_LOST}`,
+      'your code has unsubscribed, or left its loop, while operators downstream of the handler were still working. ' +
+      `${RESULTS_LOST} To let them complete, stop the flow by aborting the signal of run().`,
   },
   'prefetch-off': {
     code: 'MILLRACE_PREFETCH_OFF',
     per: 'why',
-    text: ({ why }: { why: PrefetchObstacle }) => `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}.`,
+    text: ({ why }: { why: PrefetchObstacle }) =>
+      `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}. It claims a message only when a ` +
+      'concurrency slot is free. To silence this warning, remove the prefetch option.',
   },
-  /** A sink could not drain a source, because `share` or a custom Observable hides that source. */
+  /**
+   * A sink has shut down without waiting for the running messages of a source, because `share` or a custom Observable
+   * hides that source from the sink.
+   */
   'hidden-source': {
     code: 'MILLRACE_ERROR',
     text: () =>
-      'a sink has stopped without draining the messages of this source, because share() or a custom Observable hides the source from the sink. ' +
-      'Apply that operator directly to the source, as in pipe(queue.source(), operator)',
+      'a sink has shut down without waiting for the running messages of this source, because share() or a custom ' +
+      'Observable hides the source from the sink. To get a graceful shutdown, apply that operator directly to the ' +
+      'source, as in pipe(queue.source(), operator)',
   },
-  /** A worker cannot publish its report, and keeps processing messages. */
+  /**
+   * A worker has failed to publish its report to the store, so the dashboard may show old figures. The worker keeps
+   * processing messages.
+   */
   report: {
     code: 'MILLRACE_ERROR',
     isOfStore: true,
-    text: ({ error }: OfError) => `a report could not be published, and the pipeline goes on: ${describeReason(error)}`,
+    text: ({ error }: OfError) =>
+      "this worker's report could not be published, so the dashboard may show old figures. Messages are still " +
+      `processed. The error: ${describeReason(error)}`,
   },
 } satisfies Causes

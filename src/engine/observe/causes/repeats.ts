@@ -1,68 +1,97 @@
-/** The warnings of a release that throws finished work away. `claim/repeats.ts` detects them. */
+/**
+ * The texts of the warnings about finished work that must run again, because its message went back to the queue without
+ * counting an attempt. `claim/repeats.ts` detects these cases.
+ */
 import { describeName } from '../../../contract/text/safe-text.ts'
 import type { Causes, OfMessage } from './cause.ts'
 
 export const REPEATS = {
-  /** A stop or a release has discarded the finished parts of a message. */
+  /**
+   * A split message was released, for example at a shutdown, and its split is not resumable. The parts that had already
+   * finished will run again.
+   */
   'lost-parts': {
     code: 'MILLRACE_STALLED',
     text: ({ id, count, hasCursors }: OfMessage & { count: number; hasCursors: boolean }) =>
       `${released(id)} Its ${count} finished parts will run again. To keep them, ` +
       (hasCursors
-        ? 'give the split the option resumable, and store no results of its parts.'
-        : 'move the message with toQueue to a store that keeps cursors, and give the split there the option resumable.'),
+        ? 'pass { resumable: true } to the split, and store no results of its parts.'
+        : 'forward the message with toQueue() to a store that supports cursors, and split it there with { resumable: true }.'),
   },
-  /** A stop has aborted a long job that has no cursor, and that was released before. */
+  /** Shutdowns keep aborting a long job that saves no cursor, so the job restarts from the beginning each time. */
   'long-job': {
     code: 'MILLRACE_STALLED',
     text: ({ id, ms, count }: OfMessage & Record<'ms' | 'count', number>) =>
-      `${released(id)} A stop has aborted its delivery number ${count} after ${Math.round(ms / 1_000)} s, and its work will begin anew. ` +
-      'If the job lasts longer than the time between two deploys, store its progress with delivery.advance(), or raise drainMs.',
+      `${released(id)} A shutdown has aborted its handler after ${Math.round(ms / 1_000)} s, in delivery number ` +
+      `${count}, and the job will restart from the beginning. If it takes longer than the time between two ` +
+      'deploys, save its progress with delivery.advance(), or raise drainMs.',
   },
-  /** A subscriber has unsubscribed while holding a delivery, as `firstValueFrom` does, and has not settled it within the grace period. */
+  /**
+   * A subscriber has unsubscribed while holding a delivery, as `firstValueFrom` does, and has not settled the delivery
+   * within the grace period. The message was released.
+   */
   'left-unsettled': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} Its subscription ended with that delivery, which aborts it. ` +
-      'To get one message, call queue.receive() instead of firstValueFrom or take.',
+      `${released(id)} The subscriber unsubscribed as soon as it got the message, which aborts the delivery. To ` +
+      'get a single message, call queue.receive() instead of using firstValueFrom or take.',
   },
-  /** An error has ended a subscription, and Millrace cannot tell which message has caused that error. */
+  /**
+   * An error in an RxJS operator has ended a subscription. Millrace cannot tell which message caused the error, so it
+   * has released the message without counting an attempt. A bad message can therefore return for ever.
+   */
   'uncounted-error': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} An error in RxJS has ended its subscription, and has counted no attempt. ` +
-      'Wrap your handler: handle(work). Do async work upstream of the handler in mapPayload.',
+      `${released(id)} An error in an RxJS operator has ended the subscription, and Millrace cannot tell which ` +
+      'message caused it. Wrap your handler in handle(work), so that its errors count as attempts. Move any async ' +
+      'work before the handler into mapPayload.',
   },
-  /** Many releases of one message have each repeated its earlier calls, such as a stage or an async `filter`. */
+  /**
+   * A message keeps returning to the queue without using an attempt, for example after a `RetryAfter`. Each time, the
+   * work before its handler, such as a stage or an async `filter`, runs again.
+   */
   'lost-calls': {
     code: 'MILLRACE_STALLED',
     text: ({ id, count }: OfMessage & { count: number }) =>
-      `${released(id)} Its earlier calls have run ${count} times. ` +
-      'To wait out a limit without that, throw new RetryAfter(wait, { inPlace: true }).',
+      `${released(id)} The work before its handler (such as a stage or an async filter) has already run ${count} ` +
+      'times. If it is waiting for a rate limit, throw new RetryAfter(wait, { inPlace: true }). The worker then ' +
+      'keeps the message and calls only the handler again.',
   },
-  /** A message has passed a stage, and then has waited for a limit or a lane for all of `maxLeaseMs`. */
+  /**
+   * A message has passed a stage, and has then waited in the worker for a limit or a concurrency slot until
+   * `maxLeaseMs` expired. It was released, so the stage will run again.
+   */
   'long-wait': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} It has waited for a limit or a lane for all of maxLeaseMs, and its stages will run again. ` +
-      'Raise maxLeaseMs above that wait, or move the slow step to a queue of its own.',
+      `${released(id)} It waited in the worker for a limit or a concurrency slot until maxLeaseMs expired, so the ` +
+      'stages that it had passed will run again. Raise maxLeaseMs above that waiting time, or move the slow step ' +
+      'to a separate queue.',
   },
-  /** A message was released many times, and its resumable split has not advanced in the last delivery. */
+  /**
+   * A message with a resumable split has been released many times, and the split has saved no new progress in the
+   * latest delivery. One part may be causing a release every time.
+   */
   'no-advance': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} Its split has not advanced in this delivery. ` +
-      'Look for a part that always meets a RetryAfter or a release, and let that part fail instead.',
+      `${released(id)} Its split has not advanced in this delivery. Look for a part whose handler always throws ` +
+      'RetryAfter or calls release(), and make that part fail instead.',
   },
-  /** A concurrency of 0 has released a message that had passed a stage. */
+  /**
+   * A step was paused by setting its concurrency to 0, which has released a message that had already passed a stage.
+   * That stage will run again.
+   */
   'paused-step': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} was released, because a stage or its handler is paused. Its stages will run again, and so may those of others. ` +
-      'To keep their work, pause the queue instead, or leave that step one lane.',
+      `message ${describeName(id)} was released, because a stage or its handler is paused (its concurrency is 0). ` +
+      'The stages that the message had passed will run again, and other messages may be affected too. To keep that ' +
+      'work, pause the queue instead, or leave the step a concurrency of at least 1.',
   },
 } satisfies Causes
 
 function released(id: string): string {
-  return `message ${describeName(id)} was released, and may repeat for ever.`
+  return `message ${describeName(id)} went back to the queue without using an attempt, so its work may repeat for ever.`
 }

@@ -1,16 +1,20 @@
 /**
- * Tells whether the failures of a step come from bad input. The victim of an overload succeeds in a retry, and a bad message never does.
+ * Detects whether a step's failures are caused by bad messages rather than by overload, so that `Tuner` does not lower
+ * the concurrency for them. A message that failed from overload succeeds in a retry, but a bad message never does.
  */
 import { Outliers } from './outliers.ts'
 
-/** Two messages have this many retries by default. With fewer, one burst of refusals could look like bad input. */
+/**
+ * How many failed retries in a row indicate bad input. That is the default retries of two messages. With fewer, one
+ * burst of rejections could look like bad input.
+ */
 const HOPELESS_RETRIES = 8
 
 export class BadInput {
   readonly #attempts = new Outliers<'first' | 'retry'>()
   #retriesSinceSuccess = 0
 
-  /** Retries keep failing although lanes have closed, while most first attempts succeed. */
+  /** Whether retries keep failing although the concurrency was lowered, while most first attempts succeed. */
   get explainsFailures(): boolean {
     return this.#retriesSinceSuccess >= HOPELESS_RETRIES && this.#attempts.has('retry')
   }

@@ -1,20 +1,24 @@
 /**
- * The calls of a step that have not ended. A call that takes far longer than usual is *overdue*, and gets a lane on top of the limit.
- * Otherwise four calls that hang would halt a step that may have a hundred lanes.
+ * Tracks a step's running calls for `Tuner`. A call that takes far longer than usual is *overdue*, and no longer counts
+ * towards the concurrency limit. Otherwise four hanging calls could halt a step that is allowed a hundred.
  *
- * If no call succeeds meanwhile, the whole service may hang. The step then adds one call at a time, and waits twice as long for each.
+ * If no call succeeds meanwhile, the whole service may be hanging. The step then adds only one call at a time, and
+ * doubles the wait before each.
  */
 import type { Call } from './tuner.ts'
 
-/** A call is overdue after this many long calls. A smaller number would add lanes to a service that has only slowed down. */
+/**
+ * A call is overdue after this many times the duration of a typical slow call (`Sample.longMs`). A smaller factor would
+ * add load to a service that has only slowed down.
+ */
 const PATIENCE = 8
-/** Takes the place of that time until a call has succeeded. */
+/** The time after which a call is overdue, until a first call has succeeded. */
 const FIRST_PATIENCE_MS = 10_000
-/** A pause of the garbage collector must not make calls overdue. */
+/** The minimum time before a call is overdue, so that a garbage collection pause does not make calls overdue. */
 const MIN_PATIENCE_MS = 100
 
 export class CallsInFlight {
-  /** The oldest comes first. */
+  /** The running calls that are not overdue, oldest first. */
   readonly #timely = new Set<Call>()
   readonly #odd = new Set<Call>()
   #overdue = 0
@@ -26,7 +30,9 @@ export class CallsInFlight {
     return this.#timely.size
   }
 
-  /** How many of the timely calls belong to a key that fares much worse than the others. */
+  /**
+   * How many of the calls that are not overdue belong to a key that is much slower or fails much more than the others.
+   */
   get odd(): number {
     return this.#odd.size
   }
@@ -40,7 +46,7 @@ export class CallsInFlight {
     return this.oldestAt + this.#patienceMs
   }
 
-  /** The lanes that the step needs, so that `wanted` of them make progress. */
+  /** Returns the concurrency that the step needs so that `wanted` calls can run besides the overdue ones. */
   lanesFor(wanted: number): number {
     return this.#isStalled ? Math.max(wanted, this.#overdue + 1) : wanted + this.#overdue
   }

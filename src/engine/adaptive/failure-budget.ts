@@ -1,16 +1,20 @@
 /**
- * Tells the failures of an overload from those that also happen in a dip, such as bad input or a stray 429. It reads no error.
+ * Lets `Tuner` distinguish overload from background failures, such as bad input or a stray 429, without looking at the
+ * errors. It learns the usual failure rate from *dips*, the periods in which the tuner lowers the concurrency.
  *
- * Successes fill the budget, and failures drain it. If calls never fail in a dip, the budget stays empty.
+ * Successes fill a budget, and failures drain it. A failure that the budget does not cover counts as overload. If calls
+ * never fail in a dip, the budget stays empty.
  */
 
-/** The usual share of failures is that of this many calls. More would learn a new share later. */
+/** The usual failure rate is averaged over this many calls. A longer window would adapt more slowly. */
 const MEMORY = 200
-/** This many usual failures in a row may be chance. More would let an overload last longer. */
+/** The budget covers about this many failures in a row, which may be chance. More would let an overload last longer. */
 const BURST = 8
-/** A few successes do not prove that failures are unusual. So a new step assumes that one of this many calls fails. */
+/**
+ * A new step assumes that one in this many calls fails, because a few successes do not prove that failures are unusual.
+ */
 const ASSUMED_CALLS = 20
-/** A failure has a price even if all calls fail. Otherwise an outage would close no lane. */
+/** The minimum cost of a failure, even if all calls fail. Otherwise an outage would never lower the concurrency. */
 const MIN_PRICE = 0.1
 
 export class FailureBudget {
@@ -18,7 +22,7 @@ export class FailureBudget {
   #usualShare = 0
   #left = 3
 
-  /** A call whose outcome does not depend on the load. */
+  /** Updates the usual failure rate with a call whose outcome did not depend on the load, such as a call in a dip. */
   onUsualCall(hasFailed: boolean): void {
     this.#usualCalls += 1
     this.#usualShare += (Number(hasFailed) - this.#usualShare) / Math.min(this.#usualCalls, MEMORY)
@@ -37,7 +41,9 @@ export class FailureBudget {
     return true
   }
 
-  /** At this price, the budget keeps its level while failures have twice their usual odds. */
+  /**
+   * The cost of one failure. It is chosen so that the budget stays level while failures have twice their usual odds.
+   */
   get #price(): number {
     return Math.max(MIN_PRICE, (1 - this.#usualShare) / (1 + this.#usualShare))
   }

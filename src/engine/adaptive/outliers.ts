@@ -1,17 +1,27 @@
 /**
- * Finds the groups of calls that fare much worse than all others, such as the calls of a tenant whose own endpoint is slow or down.
+ * Finds groups of calls that are much slower, or fail much more often, than all others. An example is a tenant whose
+ * own endpoint is down.
  *
- * An overload of a shared service hits all groups alike. So the calls of an outlier say nothing about the right number of lanes.
+ * An overloaded shared service affects all groups alike, so an outlier says nothing about the right concurrency, and
+ * `Tuner` ignores its calls.
  */
 import { Sample } from './sample.ts'
 
 /** An outlier fails this many times as often as the others, or takes this many times as long. A smaller factor would occur by chance. */
 const FACTOR = 3
-/** At this many calls, all counts are halved. Fewer would forget a hanging tenant between two of its timeouts. */
+/**
+ * All counts are halved when they reach this many calls. With fewer, a hanging tenant would be forgotten between two of
+ * its timeouts.
+ */
 const MEMORY = 1_000
-/** A group is forgotten when its calls weigh less. This bounds the memory if each message has its own key. */
+/**
+ * A group is forgotten when its decayed call count falls below this. That bounds the memory if each message has its own
+ * key.
+ */
 const MIN_WEIGHT = 0.2
-/** This many calls show that a group has just become slow. Its sums would take hundreds. */
+/**
+ * How many recent calls are used to detect that a group has just become slow. Its overall average would need hundreds.
+ */
 const LATEST_CALLS = 8
 
 class History extends Sample {
@@ -42,7 +52,10 @@ export class Outliers<Group> {
     return own !== undefined && !this.#doesMostWork(own) && (this.#failsOften(own) || this.#isSlow(own))
   }
 
-  /** One failure is enough only if no other group fails. Otherwise no failure would count if each message has its own key. */
+  /**
+   * Whether a group fails much more often than the others. A single failure is enough only if no other group fails.
+   * Otherwise, with one key per message, every failure would be dismissed as an outlier.
+   */
   #failsOften(own: Sample): boolean {
     const otherFailures = this.#all.failed - own.failed
     const usualFailures = (own.ended * otherFailures) / (this.#all.ended - own.ended)
@@ -52,13 +65,17 @@ export class Outliers<Group> {
   #isSlow(own: History): boolean {
     const all = this.#all
     const usualMs = (all.ms - own.ms) / (all.succeeded - own.succeeded)
-    // A single call is often slow by chance.
+    // Require a larger factor for a single call, which is often slow by chance.
     if (own.succeeded <= 1) return own.meanMs > FACTOR ** 2 * usualMs
-    // An overload slows the latest calls of all groups. The latest calls include the group's own, so they count half.
+    // Also compare with the recent calls of all groups, because an overload slows them all. That average is halved,
+    // because it includes this group's calls.
     return own.meanMs > FACTOR * usualMs || own.latest.meanMs > FACTOR * Math.max(usualMs, all.latest.meanMs / 2)
   }
 
-  /** The lanes should fit such a group, however badly it fares. */
+  /**
+   * Whether a group has most of the successful calls. The concurrency should fit such a group, so it is never an
+   * outlier.
+   */
   #doesMostWork(own: Sample): boolean {
     return own === this.#lastToSucceed && own.succeeded > (FACTOR / (FACTOR + 1)) * this.#all.succeeded
   }

@@ -1,8 +1,9 @@
 /**
- * Sums over some calls of a step. Only successes are timed, because quick refusals would otherwise look like a quick service.
+ * Accumulates statistics over a set of calls for `Tuner`: counts, mean duration and variance. Only successful calls are
+ * timed, because fast rejections would otherwise make an overloaded service look fast.
  */
 
-/** In virtual time a call may take no time at all. */
+/** Added to each duration to avoid dividing by zero, because in virtual time a call can take 0 ms. */
 const MIN_MS = 0.001
 
 export class Sample {
@@ -19,12 +20,12 @@ export class Sample {
     return this.ms / this.succeeded
   }
 
-  /** The duration of the calls that take most of the time. 0 without a success. */
+  /** The mean duration, weighted by duration, so that slow calls dominate. 0 if no call has succeeded. */
   get longMs(): number {
     return this.#squaredMs / this.ms || 0
   }
 
-  /** The time that a lane needs for one success. A failure counts as a whole call. */
+  /** The time that a concurrency slot needs per successful call. Each failure counts as a call of mean duration. */
   get costMs(): number {
     return (this.meanMs * this.ended) / this.succeeded
   }
@@ -50,7 +51,7 @@ export class Sample {
     this.#squaredMs += other.#squaredMs
   }
 
-  /** Lets the calls so far weigh as much as `count` new calls, at most. */
+  /** Scales the sums down, so that all earlier calls together weigh at most as much as `count` new calls. */
   fadeTo(count: number): void {
     if (this.ended <= count) return
     const share = count / this.ended

@@ -1,24 +1,27 @@
 /**
- * Calls one function of a middleware, and finds out how it has used `next`.
+ * Runs one middleware function, and records how it used `next`: whether it called it, awaited it, or swallowed its
+ * error. `store/enqueue-hooks.ts` and `step/work-hooks.ts` use it to detect a middleware that misuses `next`.
  */
 import { MiddlewareError } from '../../contract/errors/errors.ts'
 
 export interface Passage<R> {
-  /** The value with which the function has fulfilled. */
+  /** The value that the middleware function resolved to. */
   readonly returned: unknown
-  /** The work behind `next`. It may still be running. Absent if the function has not called `next`. */
+  /** The work that `next` started, which may still be running. `undefined` if the middleware never called `next`. */
   readonly inner: Promise<R> | undefined
-  /** The function has waited for `next`, got its error, and fulfilled all the same. */
+  /** `true` if the middleware awaited `next`, caught its error, and then resolved anyway. */
   readonly hasCaught: boolean
 }
 
 const ignore = () => {}
 
 /**
- * Fulfils when `hook` has, and rejects with its error. The first call of `next` calls `inner`, which must not throw.
+ * Calls the middleware function `hook`, and settles when it does. Its first call of `next` runs `inner`, which must not
+ * throw synchronously.
  *
- * `onLate` gets the error of a call that comes after the end of `hook`, because no caller may wait for that one.
- * The error of a second call ends with `repeatAdvice`, and its cause is the error of the first.
+ * A second call of `next` rejects with a `MiddlewareError`, whose message ends with `repeatAdvice`. If the first call
+ * failed, that failure is its `cause`. Calling `next` after `hook` has finished rejects too. That error also goes to
+ * `onLate`, because nobody may be awaiting it.
  */
 export async function around<A, R>(
   name: string,
@@ -50,7 +53,10 @@ export async function around<A, R>(
   }
 }
 
-/** Tells an error that was caught from one that was never awaited. Otherwise a forgotten `await` would ack a failed message. */
+/**
+ * A promise that records whether a rejection handler was attached to it, as `await` does. That distinguishes a caught
+ * error from a forgotten `await`, which would otherwise ack a failed message.
+ */
 class WatchedPromise<R> extends Promise<R> {
   failure: { readonly cause: unknown } | undefined
   #isAwaited = false
@@ -59,7 +65,7 @@ class WatchedPromise<R> extends Promise<R> {
     return Promise
   }
 
-  /** Settles as `promise` does. Its rejection never counts as unhandled. */
+  /** Returns a `WatchedPromise` that mirrors `promise`, and never causes an unhandled rejection. */
   static of<R>(promise: Promise<R>): WatchedPromise<R> {
     const watched: WatchedPromise<R> = new WatchedPromise<R>((resolve, reject) => {
       promise.then(resolve, (error) => {

@@ -1,11 +1,16 @@
 /**
- * Keeps the ordinary end of a flow from ending the process: the abort of a source, and the abort or the close of a watcher. RxJS throws
- * each error for which a subscriber has no callback. Operators and callbacks still get that error, because a completion would say that
- * the work is done.
+ * Keeps expected errors from crashing the process: those with which a source or a watcher ends when it is aborted or
+ * closed. RxJS rethrows an error as uncaught if the subscriber has no `error` callback, so `ignoringOrdinaryEnds` adds
+ * a callback that swallows the errors marked by `asOrdinaryEnd`.
+ *
+ * The flow still ends with an error, because completing would tell operators and callbacks that the work is done.
  */
 import type { Observer } from 'rxjs'
 
-/** The same classes may come from the program's own calls downstream, and must then be reported. */
+/**
+ * Marks error instances rather than classes, because user code downstream can throw the same classes, and those errors
+ * must be reported.
+ */
 const ordinaryEnds = new WeakSet<object>()
 
 export function asOrdinaryEnd<E extends Error>(error: E): E {

@@ -1,6 +1,7 @@
 /**
- * The one idea behind every flow: it can be read. Each pending call of `next()` requests one value, and any number of calls
- * may be pending at once. So a source claims as many messages as its readers can work on, and never more.
+ * Defines `Reader`, the pull-based interface through which every operator and sink reads its upstream flow. It works
+ * like an async iterator, but any number of `next()` calls may be pending at once, and each requests one value. That is
+ * how backpressure works: a source claims only as many messages as its readers have requested.
  */
 export type Result<T> = IteratorResult<T, undefined>
 
@@ -9,23 +10,29 @@ export const DONE: Result<never> = { done: true, value: undefined }
 /** Reads a flow once, from its start to its end. */
 export interface Reader<T> {
   next(): Promise<Result<T>>
-  /** Ends the flow for this reader. Resolves when its consumers hold no message any more. */
+  /** Stops reading the flow. Resolves once the consumers behind it no longer hold any message. */
   return(): Promise<unknown>
-  /** The source of the values has the option `credit`. */
+  /** Whether the upstream source has the `credit` option. */
   readonly hasCredit?: boolean | undefined
-  /** The option `credit` of the source, unless several sources are merged. */
+  /** The `credit` option of the upstream source. `undefined` if several sources are merged. */
   readonly credit?: number | undefined
-  /** Returns false if this reader needs a pending `next()` for each value that it may fetch. */
+  /**
+   * Registers a `StandingOrder`. Returns `false` if this reader needs a pending `next()` for each requested value
+   * instead.
+   */
   takeStandingOrder?(order: StandingOrder): boolean
   /** Pushes every value to an observer that cannot request values. Resolves at the end. */
   each?(observer: (value: T) => void): Promise<void>
 }
 
-/** Requests values without a pending `next()` for each. Such calls cost memory for as long as a queue is empty. */
+/**
+ * Signals demand to a reader without keeping one `next()` call pending for each value. Pending calls would occupy
+ * memory for as long as the queue is empty.
+ */
 export interface StandingOrder {
   /** How many values are wanted. */
   demand(): number
-  /** A value is about to come, so this must call `next()` at once. */
+  /** Called when a value is about to be delivered. It must call `next()` synchronously. */
   read(): void
 }
 
@@ -39,7 +46,10 @@ export async function eachOf<T>(reader: Reader<T>, observer: (value: T) => void)
   }
 }
 
-/** Ends a reader, and then releases the messages that it has emitted. In the other order, a pending `next()` would claim them again. */
+/**
+ * Stops a reader, and then calls `release` to release the messages that it has emitted. In the opposite order, a
+ * pending `next()` would claim the released messages again.
+ */
 export function stopAndRelease(reader: Pick<Reader<unknown>, 'return'>, release: () => void): Promise<unknown> {
   const returning = reader.return()
   release()

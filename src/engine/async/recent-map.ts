@@ -1,10 +1,11 @@
 /**
- * A map for facts about keys or messages that another worker may finish, so that nothing else would remove their entries.
+ * A `Map` with a bounded size, for state about keys or messages. Another worker may finish those messages, in which
+ * case this process never deletes their entries, and a plain `Map` would grow for ever.
  */
 
 const MAX_ENTRIES = 10_000
 
-/** Forgets the entry that was set longest ago, if there are too many. */
+/** A `Map` that evicts the least recently set entry when it would exceed `MAX_ENTRIES`. */
 export class RecentMap<K, V> extends Map<K, V> {
   override set(key: K, value: V): this {
     this.delete(key)

@@ -1,5 +1,6 @@
 /**
- * Lets the users of one key share an object. The first user opens the object, and the last one closes it.
+ * Shares one reference-counted object per key. The first `join` of a key opens the object, and the last `leave` closes
+ * it. Status watches, workflow streams and the HTTP server use it to share one resource among their clients.
  */
 
 interface Shared<T> {
@@ -23,7 +24,10 @@ export class SharedByKey<T extends { close(): unknown }> {
     return this.#shared.has(key)
   }
 
-  /** Call `leave` once. For the last user it returns the result of `close`. */
+  /**
+   * Returns the key's object, and a `leave` function to call exactly once. The last `leave` closes the object, and
+   * returns the result of `close()`.
+   */
   join(key: string): { readonly value: T; leave(): unknown } {
     const shared = this.#shared.getOrInsertComputed(key, () => ({ value: this.open(key), users: 0 }))
     shared.users += 1
@@ -36,7 +40,7 @@ export class SharedByKey<T extends { close(): unknown }> {
     return { value: shared.value, leave }
   }
 
-  /** Later users of the key get a new object. The present users keep theirs. */
+  /** Makes later `join` calls for this key open a new object. Current users keep the old object. */
   forget(key: string): void {
     this.#shared.delete(key)
   }

@@ -8,7 +8,7 @@
 import { CancelledError } from '../../contract/errors/errors.ts'
 import { keepProcessAlive } from '../../contract/runtime/clock.ts'
 
-/** The functions that wait for a signal, and how to stop listening to it. */
+/** The callbacks that wait for one signal, and the function that removes its native listener. */
 interface SharedListener {
   readonly works: Set<() => void>
   readonly stop: () => void
@@ -16,7 +16,9 @@ interface SharedListener {
 
 const listeners = new WeakMap<AbortSignal, SharedListener>()
 
-/** Calls `work` when the signal aborts, or now if it has. The returned function takes `work` off the list. */
+/**
+ * Calls `work` when the signal aborts, or immediately if it already has. Returns a function that unregisters `work`.
+ */
 export function onAbort(signal: AbortSignal | undefined, work: () => void): () => void {
   if (signal?.aborted) work()
   if (!signal || signal.aborted) return () => {}
@@ -28,7 +30,7 @@ export function onAbort(signal: AbortSignal | undefined, work: () => void): () =
   }
 }
 
-/** The error of a call whose signal has aborted. */
+/** Creates the error with which a call rejects when its signal has aborted. */
 export function cancelled(signal: AbortSignal | undefined): CancelledError {
   return new CancelledError('idle', { cause: signal?.reason })
 }

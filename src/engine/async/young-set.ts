@@ -1,11 +1,12 @@
-/** A set is made anew after so many additions, or after as many as it has members. */
+/** The inner `Set` is recreated after this many additions, or after as many as it has members if that is more. */
 const MIN_ADDITIONS = 1_000
 
 /**
- * A `Set` for objects that come and go quickly, such as claims.
+ * A `Set` for short-lived objects, such as claims, that avoids a garbage collection problem.
  *
- * Once V8 has moved the table of a `Set` to the old generation, it makes all later tables there. A discarded table keeps its members
- * alive until the next full collection, which halves the rate of a worker. So this class makes its `Set` anew from time to time.
+ * Once V8 has promoted the hash table of a `Set` to the old generation, it allocates all later tables of that `Set`
+ * there. A discarded table then keeps its members alive until the next full GC, which halves a worker's throughput. So
+ * this class regularly replaces its inner `Set` with a new one.
  */
 export class YoungSet<T> implements Iterable<T> {
   #members = new Set<T>()

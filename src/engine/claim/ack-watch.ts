@@ -1,8 +1,9 @@
 /**
- * Follows an `ackWithin` until the caller's transaction has ended. Each ack has its own state, because a rollback to a savepoint
- * undoes only some. The acks of one transaction share a `TransactionWatch`, which reads their states.
+ * Tracks one `ackWithin()` until the user's SQL transaction has committed or rolled back. `delivery/own-transaction.ts`
+ * creates it. Each ack has its own state, because a rollback to a savepoint undoes only some acks. The acks of one
+ * transaction share a `TransactionWatch`, which polls their states.
  *
- *     open ──▶ committed, rolled-back, or stale: the claim has ended in another way
+ *     open ──▶ committed, rolled-back, or stale (the claim has ended in another way)
  */
 
 import type { Settlement } from '../../contract/api/delivery.ts'
@@ -17,7 +18,7 @@ export class AckWatch {
   readonly failAttempt: () => Promise<Settlement>
   readonly #ended = Promise.withResolvers<void>()
   #state: AckState = 'open'
-  /** Unknown until the driver has answered the ack. */
+  /** The watch of this ack's transaction. `undefined` until the driver has responded to the ack. */
   #transaction: TransactionWatch | undefined
 
   constructor(claim: StoreClaim, acking: Promise<PendingAck | undefined>, failAttempt: () => Promise<Settlement>) {
@@ -38,14 +39,17 @@ export class AckWatch {
     return this.#ended.promise
   }
 
-  /** Reads the state now. Never rejects: during an outage the transaction counts as open. */
+  /** Asks the store for the transaction's state now. Never rejects: if the store is down, the state stays open. */
   async check(boundMs = SETTLE_BOUND_MS): Promise<void> {
     if (!this.isOpen) return
     const transaction = this.#transaction ?? new TransactionWatch(this.claim.queue)
     await Promise.race([transaction.check(this, boundMs), this.ended])
   }
 
-  /** For a caller that tries its transaction again. The caller may hold the last connection of the pool. */
+  /**
+   * Like `check`, but reads through `transaction`. Used when the caller retries its transaction, and may be holding the
+   * pool's last connection.
+   */
   async checkVia(transaction: SqlTransaction): Promise<void> {
     this.enter(await this.read(transaction))
   }
@@ -55,18 +59,26 @@ export class AckWatch {
     return this.ended
   }
 
-  /** User code is done with the delivery. Without a commit its work is undone, so the attempt fails. */
+  /**
+   * Call when user code is done with the delivery. Waits for the transaction, and fails the attempt if it was rolled
+   * back.
+   */
   async finish(): Promise<void> {
     await this.whenEnded()
     if (this.#state === 'rolled-back') await this.failAttempt()
   }
 
-  /** As `finish`, for a caller that must not wait, because the same code may still have to commit. */
+  /**
+   * Runs `finish` in the background, for a caller that must not wait because it may still have to commit the
+   * transaction.
+   */
   finishLater(): void {
     this.finish().catch((error) => this.claim.reporter.onError(error))
   }
 
-  /** Sends another settlement only if the transaction has ended. */
+  /**
+   * Calls `settle` if the transaction has ended. While the transaction is open, returns `'already-settled'` instead.
+   */
   async settleIfEnded(settle: () => Promise<Settlement>): Promise<Settlement> {
     await this.check()
     if (!this.isOpen) return settle()
@@ -74,7 +86,7 @@ export class AckWatch {
     return 'already-settled'
   }
 
-  /** Only the first end counts. */
+  /** Records the final state, and notifies the claim. Does nothing if a final state is already set. */
   enter(state: AckState): void {
     if (!this.isOpen || state === 'open') return
     this.#state = state

@@ -1,5 +1,6 @@
 /**
- * Acks a message with a result.
+ * Encodes a handler's result, and acks the message with it. Also handles results that cannot be stored, and codecs that
+ * are temporarily unavailable. `delivery.ack(result)` and `step/handler-work.ts` call it.
  */
 
 import type { Settlement } from '../../contract/api/delivery.ts'
@@ -23,14 +24,14 @@ import { keyOf } from './place.ts'
 
 type Mark = (stored: Uint8Array) => Uint8Array
 
-/** Throws or rejects if the result cannot be stored. The claim is then still held. */
+/** Acks with a result. Throws or rejects if the result cannot be stored, in which case the claim stays unsettled. */
 export function ackWith(held: HeldClaim, result: unknown, mark?: Mark): Promise<Settlement> {
   if (held instanceof PartClaim) return held.ackWith(result)
   const ack = ackCommand(held, result, mark)
   return typeof ack === 'function' ? held.settleAfter(() => outlastCodecOutage(held, ack)) : held.settle(ack)
 }
 
-/** Acks with the result. If that cannot be stored, acks all the same, and the outcome says why the result is missing. */
+/** Acks with a result. If the result cannot be stored, acks anyway, and records the reason in the message's outcome. */
 export async function ackWithResult(
   held: HeldClaim,
   value: unknown,
@@ -44,7 +45,7 @@ export async function ackWithResult(
   }
 }
 
-/** Acks, and stores why the result is missing. */
+/** Acks a message whose result could not be stored, and stores `error` in place of the result. */
 export function ackWithoutResult(
   held: HeldClaim,
   error: unknown,
@@ -56,12 +57,15 @@ export function ackWithoutResult(
   return held.settle({ kind: 'ack', result: encodeResultError(error) })
 }
 
-/** Whether another process waits for the result of the handler. */
+/** Whether someone is waiting for the handler's result: the message is a request, or a step of a workflow. */
 export function isAwaited({ claim }: HeldClaim): boolean {
   return isRequest(claim.id) || wantsReport(claim)
 }
 
-/** Returns a function if the result needs the codec, which may be async. */
+/**
+ * Builds the ack command for a result. If the result needs a codec, which may be async, returns a function that builds
+ * it.
+ */
 export function ackCommand(
   held: HeldClaim,
   result: unknown,
@@ -72,7 +76,7 @@ export function ackCommand(
   try {
     return { kind: 'ack', result: mark(encodeResult(result)) }
   } catch (error) {
-    // The codec `bytes()` can still hold the result of a workflow's step.
+    // The result is not valid JSON. For a workflow step, try the queue's own codec, such as `bytes()`, before failing.
     const { codec } = queue.options
     if (!codec || !wantsReport(held.claim) || !(error instanceof PayloadError)) throw error
     return async () => {
@@ -83,7 +87,10 @@ export function ackCommand(
   }
 }
 
-/** Prepares a settlement again while a codec is unavailable. A release would repeat the work that the handler has done. */
+/**
+ * Calls `prepare`, and retries it while a codec is unavailable. Releasing the message instead would repeat the
+ * handler's work.
+ */
 export async function outlastCodecOutage(held: HeldClaim, prepare: () => Promise<Command>): Promise<Command> {
   while (held.isHeld) {
     try {

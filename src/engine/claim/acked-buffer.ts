@@ -1,18 +1,21 @@
-/** A count of acked messages in an RxJS operator. Its owner, `settled-work.ts`, waits for them, and warns if a cancel drops some. */
+/**
+ * Counts the messages that are already acked (for example by `autoAck`), but still wait inside an RxJS operator.
+ * `border/rxjs/acked-counts.ts` creates the counters. `SettledWork` waits for them, and warns if a shutdown drops any.
+ */
 
 import type { Subscription } from 'rxjs'
 import type { AckedCounts } from '../border/rxjs/acked-counts.ts'
 import type { HeldClaim } from './held-claim.ts'
 import type { SettledWork } from './settled-work.ts'
 
-/** The acked messages of one consumer that one operator has got, and has not passed on. */
+/** Counts the acked messages of one consumer that one RxJS operator has received, but not yet emitted. */
 export class AckedBuffer {
   readonly all: AckedCounts
   readonly owner: SettledWork
   readonly origin: HeldClaim
   size = 0
   weight = 1
-  /** A warning has counted its messages. */
+  /** Whether the messages have been reported as dropped, so that they are not counted twice. */
   isDropped = false
   #awaited: Subscription | undefined
   readonly #onMoved = (): void => this.owner.onChange()
@@ -26,8 +29,8 @@ export class AckedBuffer {
   }
 
   /**
-   * Returns whether the operator is about to pass a message on, or with `mayTakeLong`, may do so some time, as `bufferCount`
-   * may. If so, calls the owner's `onChange` after that wait.
+   * Returns whether the operator is about to emit a message. If so, calls the owner's `onChange` when that wait is
+   * over. With `mayTakeLong`, an operator that may emit at some later time, such as `bufferCount`, counts too.
    */
   awaitMove(mayTakeLong: boolean): boolean {
     const { nextMove, isSilent, end } = this.all.box
@@ -39,7 +42,7 @@ export class AckedBuffer {
     return true
   }
 
-  /** One message has moved downstream. */
+  /** Records that the operator has passed one message downstream. */
   leave(): void {
     this.all.leaveAs ??= 'deliveries'
     if (this.all.leaveAs === 'deliveries') this.subtract()
@@ -56,7 +59,7 @@ export class AckedBuffer {
     this.clear()
   }
 
-  /** Forgets the messages, which the operator has dropped by itself. */
+  /** Resets the count without a warning, and unregisters this buffer from its owner. */
   clear(): void {
     this.size = 0
     this.#awaited?.remove(this.#onMoved)

@@ -1,4 +1,7 @@
-/** The instant at which the drain and the grace of a stop are over. */
+/**
+ * Tracks the deadline of a shutdown: its start, plus `drainMs`, plus `graceMs`. `SettledWork` uses it to abort the work
+ * that still runs for settled messages.
+ */
 import type { Clock } from '../../contract/runtime/clock.ts'
 
 export interface Bounds {
@@ -6,7 +9,7 @@ export interface Bounds {
   readonly graceMs: number
 }
 
-/** The bounds that a stop names. */
+/** The times that one shutdown request specifies. Either may be omitted. */
 export type StopBounds = { readonly [Name in keyof Bounds]?: number | undefined }
 
 export class CancelDeadline {
@@ -25,12 +28,12 @@ export class CancelDeadline {
     return this.#stoppedAt !== undefined
   }
 
-  /** Infinite before the first stop. */
+  /** The deadline, or `Infinity` if no shutdown has begun. */
   get at(): number {
     return this.#drainEndsAt + this.#graceMs
   }
 
-  /** A second stop can only shorten the drain and the grace of the first. */
+  /** Starts the shutdown. A later call can only shorten the drain time and the grace period. */
   set(bounds: StopBounds): void {
     const now = this.clock.now()
     const unset = this.isSet ? { drainMs: Number.POSITIVE_INFINITY, graceMs: this.#graceMs } : this.defaults

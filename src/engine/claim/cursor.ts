@@ -1,7 +1,9 @@
 /**
- * The cursor of one claim: the last value of `advance()`, and the state of each resumable split that the message has passed.
+ * Holds the resumable progress of one claimed message: the last value of `delivery.advance()`, and the finished parts
+ * of each resumable split. `Lease` owns it.
  *
- * The cursor is encoded only when a renewal or a settlement sends it. To encode it after each part would cost more than the part.
+ * The cursor is encoded only when a renewal or a settlement sends it to the store, because encoding it after each part
+ * would cost more than processing the part.
  */
 
 import type { Claim, NewCursor } from '../../contract/driver/driver.ts'
@@ -23,7 +25,8 @@ export class Cursor {
     advanceResetsAttempts: boolean,
   ) {
     this.#advancedAtClaim = advancedIn(atClaim)
-    // A first delivery with progress is a requeued dead letter. It may end before it reaches a split, so the store gets the mark.
+    // A first delivery that already has progress is a requeued dead letter. Flag that, and count it as a change so that
+    // the flag is stored even if this delivery ends before it reaches a split.
     this.#splitsAtClaim = splitsIn(atClaim).map((entry) =>
       deliveryCount === 1 ? { ...entry, isRequeued: true } : entry,
     )
@@ -36,7 +39,10 @@ export class Cursor {
     return this.#advanced ?? this.#advancedAtClaim
   }
 
-  /** The store has got a value of `advance()` other than that of the claim, or gets one with the settlement. */
+  /**
+   * Whether `advance()` has changed the value since the claim. A change counts if a renewal has sent it, or if it is
+   * still current.
+   */
   get hasAdvanced(): boolean {
     const [now, before] = [this.#advanced, this.#advancedAtClaim]
     return this.#hasSentAdvance || (now !== undefined && (!before || Buffer.compare(now, before) !== 0))
@@ -50,7 +56,7 @@ export class Cursor {
     return this.#advanceResetsAttempts && (this.hasAdvanced || this.hasSplitAdvanced)
   }
 
-  /** `undefined` until the cursor changes. */
+  /** The encoded cursor to send to the store. `undefined` if it has not changed since the claim. */
   get toSend(): NewCursor | undefined {
     const written = this.#written
     if (written === (this.#encoded?.written ?? 0)) return this.#encoded
@@ -66,7 +72,7 @@ export class Cursor {
     return this.#splits
   }
 
-  /** The entries of earlier deliveries that none of those splits has taken. */
+  /** The split progress from earlier deliveries that no split has resumed in this delivery. */
   get unresumed(): StoredSplit[] {
     return this.#splitsAtClaim.filter((entry) => !this.#isResumed(entry))
   }
@@ -75,7 +81,7 @@ export class Cursor {
     this.#splits.push(split)
   }
 
-  /** Without `advanced`, a split has changed. */
+  /** Records a change: a new value of `advance()`, or progress of a split if `advanced` is `undefined`. */
   onChange(advanced: Uint8Array | undefined): void {
     this.#advanced = advanced ?? this.#advanced
     this.#written += 1

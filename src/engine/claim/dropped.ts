@@ -1,13 +1,17 @@
-/** Warns of acked messages that no handler will get. One cancel may reach several operators and consumers, and warns once. */
+/**
+ * Warns that acked messages were dropped before they reached their handler. `SettledWork` calls it. One shutdown can
+ * drop messages in several operators and consumers, so their counts are combined into one warning per queue.
+ */
 import type { Problem } from '../observe/causes/index.ts'
 import type { Reporter } from '../observe/reporter.ts'
 import { eventOf, type Warnings } from '../observe/warnings.ts'
 
-/** The sum for each queue in this turn of the event loop. */
+/** For each queue, the number of messages dropped in this turn of the event loop. */
 const sums = new WeakMap<Warnings, { count: number; readonly warned: Promise<void> }>()
 
 /**
- * Resolves when the warning is sent. The last warning of a pipeline must not wait for its turn, because the process may exit.
+ * Adds `count` to the queue's pending warning, and resolves once that is sent. If `isLast()` says that the pipeline has
+ * ended, the warning bypasses the throttle, because the process may be about to exit.
  */
 export function warnOfDropped(reporter: Reporter, count: number, isLast: () => boolean): Promise<void> {
   const { warnings } = reporter

@@ -1,7 +1,9 @@
 /**
- * Ends the reads that prepare a settlement, such as those of a forward or of an activation of a run, when their claim is over.
+ * Provides a signal that aborts when a claim is over. It cancels the store reads that prepare a settlement, for example
+ * for a forward or a workflow run.
  *
- * The signal of the delivery cannot serve: it aborts when the grace begins, and a handler may still settle then.
+ * `delivery.signal` is not suitable, because it aborts at the start of the grace period, when a handler may still
+ * settle.
  */
 
 import { CancelledError } from '../../contract/errors/errors.ts'
@@ -15,12 +17,15 @@ export function endSignalOf(claim: HeldClaim): AbortSignal {
   return controller.signal
 }
 
-/** The error of a preparation that has ended with its claim. */
+/** Creates the error that says that a settlement could not be prepared, because its claim is already over. */
 export function endedWithClaim(): CancelledError {
   return new CancelledError('idle', { cause: CLAIM_IS_OVER })
 }
 
-/** Whether such a signal has ended a read. That is no failure: the settlement would have been stale. */
+/**
+ * Whether an error only means that the claim is over. That is not a failure, because the settlement would have been
+ * stale anyway.
+ */
 export function isEndedWithClaim(error: unknown): boolean {
   return error instanceof CancelledError && error.cause === CLAIM_IS_OVER
 }

@@ -1,5 +1,7 @@
 /**
- * A worker's `attempts` and `forMs` for one claim, and the mark by which `forMs` counts from one claim to the next.
+ * Tracks the worker's retry limits, `attempts` and `forMs`, for one claim. `forMs` counts from a message's first
+ * failure, which may have been in an earlier delivery. So `StoreClaim` saves that time with the message in a *retry
+ * mark*, which this file builds and reads.
  */
 
 import type { RetryOptions } from '../../contract/api/handler.ts'
@@ -19,48 +21,60 @@ export interface WorkerLimits {
 
 export const NO_LIMITS: WorkerLimits = { attempts: NONE, forMs: NONE }
 
-/** A number needs no delivery, so it holds from the claim on. */
+/**
+ * Returns the limits that are plain numbers, which apply from the claim on. A limit that is a function is evaluated
+ * later, with the delivery.
+ */
 export function fixedLimitsOf(retry: RetryOptions | undefined): WorkerLimits {
   if (!retry) return NO_LIMITS
   const { attempts, forMs } = retry
   return { attempts: typeof attempts === 'number' ? attempts : NONE, forMs: typeof forMs === 'number' ? forMs : NONE }
 }
 
-/** The store's time at an instant of the worker's clock. */
+/** Converts a time on the worker's clock to the store's clock. */
 export function timeInStore({ claim, queue, sentAt }: StoreClaim, at = queue.clock.now()): number {
   return claimedAtOf(claim) + at - sentAt
 }
 
-/** The mark of the failures before this claim. A new cursor has left them behind. */
+/**
+ * Returns the retry mark from the message's earlier failures. `undefined` if there is none, or the cursor has advanced
+ * since.
+ */
 export function markOf(root: StoreClaim): RetryMark | undefined {
   const { claim, lease, workload } = root
   const mark = claim.retryMark ?? (workload.retryMarks.size > 0 ? workload.retryMarks.get(nameOf(root)) : undefined)
   return mark && !lease.hasAdvanced ? retryMarkOf(mark, claim.deliveryCount - 1) : undefined
 }
 
-/** When the first call failed or was refused, by the store's clock. If none has, one is taken to fail at `at`. */
+/**
+ * Returns when the message first failed or got a `RetryAfter`, by the store's clock. If it has not yet, returns `at`.
+ */
 export function failingSince(root: StoreClaim, at = timeInStore(root)): number {
   return markOf(root)?.since ?? Math.min(at, timeInStore(root, root.lease.failedAt))
 }
 
-/** Adds the mark to a command that returns a message. */
+/** Adds the retry mark to a requeue or a release. */
 export function withMark(root: StoreClaim, command: Command & { readonly kind: 'requeue' | 'release' }): Command {
   const retryMark = newMarkOf(root, command)
   if (!root.queue.backend.features.retryMarks) remember(root, command, retryMark)
   if (!retryMark) return command
-  // No backlog should make a retry late. But in an outage, a few messages that hang would then take all places of their key.
+  // `keepsAge` keeps the retry from waiting behind a backlog until `forMs` runs out. It is off in an outage, where a
+  // few hanging messages would then take all concurrency slots of their key.
   const keepsAge = command.kind === 'requeue' && !command.isOutage && root.limits.forMs < NONE
   return keepsAge ? { ...command, retryMark, keepsAge } : { ...command, retryMark }
 }
 
-/** Stands in for a store that keeps no marks, such as a broker. */
+/** Keeps the retry mark in the worker's memory, for a backend that cannot store it, such as a broker. */
 function remember(root: StoreClaim, command: Command, mark: RetryMark | undefined): void {
   const { retryMarks } = root.workload
   if (mark) retryMarks.set(nameOf(root), mark)
   else if (root.lease.hasAdvanced || (command.kind === 'requeue' && !command.isWait)) retryMarks.delete(nameOf(root))
 }
 
-/** `undefined` unless a failure or a refusal ends the claim, and some limit needs to know that. */
+/**
+ * Builds the retry mark to store. `undefined` unless the claim ends by a failure, an outage or a `RetryAfter`, and a
+ * limit needs the mark.
+ */
 function newMarkOf(root: StoreClaim, command: Command): RetryMark | undefined {
   const { claim, limits, holdsUp } = root
   const after = causeOfReturn(command)
@@ -89,7 +103,7 @@ function causeOfReturn(command: Command): RetryMark['after'] | undefined {
   return command.isRefused && 'refusal'
 }
 
-/** A later message may reuse the id. */
+/** Returns a key for the message that includes its enqueue time, because a later message may reuse the id. */
 function nameOf({ claim }: StoreClaim): string {
   return `${claim.enqueuedAt} ${claim.id}`
 }

@@ -1,8 +1,9 @@
 /**
- * A callback on a claim that can be removed again.
+ * A removable callback, which steps use to react to the end of a claim without leaking memory.
  *
- * A promise keeps its callbacks until it settles, and a closure keeps all variables that the closures beside it use. So a plain callback
- * for the end of a claim would keep the payload of each earlier step in memory until the ack.
+ * A promise keeps its callbacks until it settles, and a closure keeps alive all variables that it shares with
+ * neighbouring closures. So a plain `then` on the end of a claim would keep each earlier step's payload in memory until
+ * the ack.
  */
 import type { HeldClaim } from './held-claim.ts'
 export class Listener<A = void> {
@@ -16,7 +17,10 @@ export class Listener<A = void> {
     this.#callback?.(value)
   }
 
-  /** Returns a listener that calls both. Usually this one was removed, so a list would cost more. */
+  /**
+   * Returns a listener that calls both this one and `next`. That is cheaper than a list, because this one is usually
+   * already removed.
+   */
   and(next: Listener<A>): Listener<A> {
     if (!this.#callback) return next
     return new Listener((value) => {
@@ -30,7 +34,10 @@ export class Listener<A = void> {
   }
 }
 
-/** Calls back when all claims are over. Remove the listener when their deliveries continue. */
+/**
+ * Calls `callback` when all the claims are over. Remove the returned listener when their deliveries move on to the next
+ * step.
+ */
 export function onceOver(claims: readonly HeldClaim[], callback: () => unknown): Listener {
   const listener = new Listener<void>(callback)
   const only = claims.length === 1 ? claims[0] : undefined

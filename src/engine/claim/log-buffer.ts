@@ -1,5 +1,6 @@
 /**
- * The lines that a handler has logged, until the store has confirmed them. Each renewal and the settlement take all of them along.
+ * Buffers the lines of `delivery.log()` until the store has confirmed them. `Lease` owns the buffer. Each lease
+ * renewal, and the final settlement, sends all unconfirmed lines.
  */
 
 import type { LogLine, NewLines } from '../../contract/driver/driver.ts'
@@ -28,7 +29,7 @@ export class LogBuffer {
   }
 }
 
-/** Copies the piece. Otherwise the piece would keep the whole text in memory. */
+/** Truncates a line. Returns a copy, because a sliced string keeps the whole original in memory. */
 function cut(text: string): string {
   return structuredClone(`${text.slice(0, MAX_LINE_LENGTH).replace(/\p{Cs}$/u, '')}…`)
 }

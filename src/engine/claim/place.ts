@@ -1,5 +1,6 @@
 /**
- * Says where in a pipeline a message has failed: under which key, in which stage, and at which part.
+ * Finds where in a pipeline a claim is: its key, its step, and its part indexes. Failure events, stored failure reasons
+ * and traces use this to say where a message has failed.
  */
 import type { Failure } from '../../contract/monitoring/events.ts'
 import { describePlace } from '../observe/causes/describe.ts'
@@ -17,19 +18,25 @@ export function keyOf({ claim: { key } }: HeldClaim): Pick<Failure, 'key'> {
   return key === undefined ? {} : { key }
 }
 
-/** Only a step with a `name` changes the reason. The name of an operator would say nothing of the job. */
+/**
+ * Prefixes a failure's reason with its step and part, if the user has named that step. An operator's own name would say
+ * nothing about the job.
+ */
 export function withPlace(held: HeldClaim, reason: string): string {
   return failedPartOf(held).step?.name === undefined ? reason : `${describePlace(placeOf(held))}: ${reason}`
 }
 
-/** The index of a part in each split, beginning with the first split. The copies of a `broadcast` are no items, and have none. */
+/** Returns a part's index in each nested split, outermost first. A copy for a `broadcast` branch adds no index. */
 export function indexesOf(held: HeldClaim, until?: HeldClaim): number[] {
   if (held === until || !(held instanceof PartClaim)) return []
   const indexes = indexesOf(held.parent, until)
   return held.isItem ? [...indexes, held.index] : indexes
 }
 
-/** Names a message or a part across its deliveries. The path of a part begins with that of its message. `index` adds one more split. */
+/**
+ * Returns a key that identifies a message or a part across deliveries. A part's key starts with its message's key.
+ * `index` appends one more split level.
+ */
 export function pathOf(held: HeldClaim, index?: number): string {
   let path = `${held.queue.name}\0${held.claim.id}\0`
   for (const each of indexesOf(held)) path += `${each}/`

@@ -1,5 +1,6 @@
 /**
- * The worker ends a request at its timeout, because a requester that was killed cannot cancel the request.
+ * Aborts the handler of a request (a message whose sender awaits a reply) when the request times out. `StoreClaim` sets
+ * this timer in the worker, because a requester that was killed cannot cancel its request.
  */
 
 import type { Claim } from '../../contract/driver/driver.ts'
@@ -7,10 +8,16 @@ import { MessageCancelledError } from '../../contract/errors/errors.ts'
 import { isRequest, timeoutOf } from '../../contract/reserved/names.ts'
 import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'
 
-/** Stores and timers round. A request that is released before the store sees its timeout would start again. */
+/**
+ * A margin for rounding in stores and timers. A request that is released before the store considers it timed out would
+ * be delivered again.
+ */
 const ROUNDING_MS = 3
 
-/** Calls `abort` at the timeout. Returns no timer if the message is no request. Both instants here are by the store's clock. */
+/**
+ * Calls `abort` when the request times out. Returns `undefined` if the message is not a request. The remaining time is
+ * computed by the store's clock.
+ */
 export function atRequestTimeout(
   claim: Claim,
   clock: Clock,

@@ -1,14 +1,15 @@
 /**
- * Decides when the work on a settled message ends. Such a message may never come again, so its work has other rules
- * than a claim. `docs/contributing/guarantees.md` states them:
+ * Tracks the work that continues after its message was settled, as under `autoAck`, and decides when to abort it. Such
+ * a message may never be redelivered, so its work has different rules, which `docs/contributing/guarantees.md` states:
  *
- *     an end ──▶ the work continues
- *     a cancel ──drainMs + graceMs──▶ the work is aborted, none begins, and a warning counts the dropped messages
+ * - If the source simply ends, the work continues.
+ * - After a *cancel*, the work has `drainMs + graceMs` to finish. Then it is aborted, no new work begins, and a warning
+ *   counts the dropped messages.
  *
- * A cancel is a stop of the consumer, or the end of all subscriptions that have got the message. So `take` cancels
- * nothing: it unsubscribes from the source, but the handler's operator stays subscribed.
+ * A cancel is a shutdown of the consumer, or the end of all subscriptions that have received the message. So `take`
+ * cancels nothing: it unsubscribes from the source, but the handler's operator stays subscribed.
  *
- * Each consumer has one such owner, which outlives it, because an operator may pass an acked message on at any time.
+ * Each consumer has one `SettledWork`, which outlives it, because an operator may emit an acked message at any time.
  */
 
 import { Subscription } from 'rxjs'
@@ -26,9 +27,15 @@ export class SettledWork {
   /** The subscription of the steps that read the consumer directly. */
   readonly reading = new Subscription()
   readonly buffers = new Set<AckedBuffer>()
-  /** From the consumer's stop on, the claims with running work. Each entry ends the listener and the timer of its claim. */
+  /**
+   * The claims whose work is running, tracked once the consumer has stopped. Unsubscribing an entry removes that
+   * claim's listener and timer.
+   */
   readonly #running = new Map<HeldClaim, Subscription>()
-  /** The claims whose work has left its lane at the default `maxLeaseMs`. Only a cancel waits for that work. */
+  /**
+   * The claims whose work has lost its concurrency slot after the default `maxLeaseMs`. Only a cancel waits for that
+   * work.
+   */
   readonly #withoutLane = new Set<HeldClaim>()
   readonly #deadline: CancelDeadline
   readonly #alarm: Alarm
@@ -45,17 +52,17 @@ export class SettledWork {
     this.#alarm = new Alarm(clock, () => this.#onDeadline())
   }
 
-  /** A stop has cancelled all work of the consumer. */
+  /** Whether a shutdown has cancelled all work of the consumer. */
   get isCancelled(): boolean {
     return this.#deadline.isSet
   }
 
-  /** The deadline of a stop has passed. */
+  /** Whether the shutdown's deadline has passed. */
   get isOverdue(): boolean {
     return this.#hasAborted || (this.isCancelled && this.clock.now() >= this.#deadline.at)
   }
 
-  /** No work runs, no operator may hold an acked message, and no warning is due. */
+  /** Whether no work is running, no operator may be holding an acked message, and no warning is pending. */
   get isEmpty(): boolean {
     return this.#running.size + this.buffers.size === 0 && !this.#warning
   }
@@ -90,7 +97,10 @@ export class SettledWork {
     this.onChange()
   }
 
-  /** Keeps work within reach of a cancel, although its lane takes the next call. Call the result when that work ends. */
+  /**
+   * Keeps tracking work that has lost its concurrency slot, so that a cancel can still abort it. Call the returned
+   * function when the work ends.
+   */
   keepWithoutLane(claim: HeldClaim): () => void {
     this.#withoutLane.add(claim)
     this.onChange()
@@ -106,7 +116,10 @@ export class SettledWork {
     this.onEnded(claim)
   }
 
-  /** `hasEnded`: the whole pipeline has ended, and not only one round of a resubscription. */
+  /**
+   * Warns of `count` dropped acked messages. `hasEnded` returns whether the whole pipeline has ended, rather than one
+   * subscription that will be renewed.
+   */
   onDropped(count: number, hasEnded = (): boolean => true): void {
     const warning = warnOfDropped(this.reporter, count, () => this.isCancelled || hasEnded()).then(() => {
       if (this.#warning === warning) this.#warning = undefined
@@ -114,7 +127,7 @@ export class SettledWork {
     this.#warning = warning
   }
 
-  /** Work or a buffer has come or gone. */
+  /** Updates the deadline timer, and wakes `whenIdle`. Call it whenever work or a buffer is added or removed. */
   onChange(): void {
     if (!this.#hasStopped) return
     for (const claim of this.#withoutLane)
@@ -128,7 +141,10 @@ export class SettledWork {
     this.#changed = undefined
   }
 
-  /** Resolves when no work runs, and no operator is about to pass an acked message on. Only a cancel bounds that wait. */
+  /**
+   * Resolves when no work is running, and no operator is about to emit an acked message. The wait has a time limit only
+   * after a cancel.
+   */
   async whenIdle(): Promise<void> {
     while (this.#running.size > 0 || this.#awaitBuffers()) {
       this.#setAlarm()
@@ -136,12 +152,15 @@ export class SettledWork {
       await this.#changed.promise
     }
     if (this.isOverdue) this.#onDeadline()
-    // Otherwise a `filter` would keep a listener for each round of a resubscription.
+    // Clear the buffers, or a `filter` would accumulate one listener for each resubscription.
     if (!this.isCancelled) for (const buffer of [...this.buffers]) buffer.clear()
     await this.#warning
   }
 
-  /** After an end the consumer waits for each buffer, only to stay within reach of a cancel. A cancel need not. */
+  /**
+   * Returns whether to keep waiting for an operator's buffer. After a normal end, slow buffers count too, so that a
+   * later cancel can still reach their messages.
+   */
   #awaitBuffers(): boolean {
     return !this.isOverdue && [...this.buffers].some((each) => each.awaitMove(!this.isCancelled))
   }
@@ -168,13 +187,17 @@ export class SettledWork {
 
   #onDeadline(): void {
     this.#hasAborted = true
-    // An aborted handler would let its operator pass the next message on, so the count comes first.
+    // Count the buffered messages as dropped first, because aborting a handler makes its operator emit the next
+    // message.
     for (const buffer of [...this.buffers]) buffer.drop()
     for (const claim of [...this.#running.keys()]) this.#abort(claim)
     this.onChange()
   }
 
-  /** A message that is still claimed must go back first, and a cut stream earns a late grace. So the stop gives such work up. */
+  /**
+   * Aborts the work on a settled claim. Two cases are left to the consumer's shutdown: a message that is still claimed
+   * must be released first, and a handler whose stream was truncated gets an extra grace period.
+   */
   #abort(claim: HeldClaim): void {
     if (!claim.isHeld && !claim.hasCutStream) this.giveUp(claim)
   }

@@ -1,8 +1,10 @@
 /**
- * The time to live of a claimed message that may wait for its service. It runs while the message waits, and stands still while the message works.
+ * Tracks the remaining `ttlMs` of a claimed message during an outage or a `RetryAfter`. That time runs only while the
+ * message waits, and pauses while it is being worked on.
  *
- * Say an import with a `ttlMs` of a minute gets a 503 after 75 s. It may then still wait for that whole minute. The store cannot tell work
- * from a wait in a lane, so the worker measures the work, and sends `workMs` when the message goes back.
+ * For example, an import with a `ttlMs` of one minute gets a 503 after 75 s of work. It may then still wait for the
+ * whole minute. The store cannot distinguish work from waiting inside the worker, so `StoreClaim` measures the work
+ * with this class, and sends it as `workMs` when the message returns to the queue.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 
@@ -10,12 +12,12 @@ export class TimeToLive {
   readonly clock: Clock
   readonly claimedAt: number
   readonly leftAtClaimMs: number
-  /** The claims whose calls run now: that of the message, or those of its parts. */
+  /** The claims that have a running call: the message's own claim, or the claims of its parts. */
   readonly #working = new Set<object>()
   #beganAt: number | undefined
   #countedUntil = 0
   #workMs = 0
-  /** The work before the service began to hang. */
+  /** The value of `workMs` when the service began to hang. */
   #workBeforeHangMs: number | undefined
 
   constructor(clock: Clock, claimedAt: number, leftAtClaimMs: number, isInOutage: boolean) {
@@ -29,7 +31,7 @@ export class TimeToLive {
     return this.#workMs + (this.#working.size > 0 ? this.clock.now() - this.#countedUntil : 0)
   }
 
-  /** When the message expires, unless it works again. */
+  /** When the message expires, if no more work is done on it. */
   get endsAt(): number {
     return this.claimedAt + this.leftAtClaimMs + this.workMs
   }
@@ -45,13 +47,19 @@ export class TimeToLive {
     this.#working.delete(held)
   }
 
-  /** The call that meets an outage first may have worked until its `timeoutMs`. Later calls that time out have only waited for the service. */
+  /**
+   * Records that a call has timed out. The first such call counts as work. Later ones have only waited for the hanging
+   * service, so their time is discounted.
+   */
   onTimeout(): void {
     this.#workBeforeHangMs ??= this.workMs
     this.#count(this.#workBeforeHangMs)
   }
 
-  /** An import spends most of its time behind a `rateLimit`, or meets a blip each minute. While its rows get done, all that is work. */
+  /**
+   * Counts all time since work began as work. Called on progress, so that an import does not expire while its rows are
+   * finishing, even if it mostly waits for a `rateLimit` or short outages.
+   */
   countAllAsWork(): void {
     this.#workBeforeHangMs = undefined
     this.#count(this.clock.now() - (this.#beganAt ?? this.claimedAt))

@@ -1,7 +1,9 @@
 /**
- * Reads the states of the acks in one transaction of a caller. No client reports the end of a transaction, so the watch polls.
+ * Polls the store to learn whether a user's transaction with `ackWithin()` calls has committed or rolled back, because
+ * no database client reports that. `AckWatch` uses it.
  *
- * The acks share one timer and one store call. With a call for each, a batch would fill the pool, and the store would seem down.
+ * All acks of one transaction share one timer and one store call. With one call per ack, a batch would exhaust the
+ * connection pool, and the store would appear to be down.
  */
 
 import type { Timer } from '../../contract/runtime/clock.ts'
@@ -15,7 +17,7 @@ const MAX_POLL_MS = 500
 
 export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
 
-/** The watches that have acks, by the ids of their transactions. */
+/** For each queue, the watches that have open acks, by transaction id. */
 const watchesOf = new WeakMap<AnyQueue, Map<string, TransactionWatch>>()
 
 export class TransactionWatch {
@@ -30,7 +32,7 @@ export class TransactionWatch {
     this.onEmpty = onEmpty
   }
 
-  /** An ack without the id of its transaction gets a watch of its own. */
+  /** Returns the shared watch of a transaction. If the transaction's id is unknown, returns a new, unshared watch. */
   static of(queue: AnyQueue, id: string | undefined): TransactionWatch {
     if (id === undefined) return new TransactionWatch(queue)
     const watches = watchesOf.get(queue) ?? new Map<string, TransactionWatch>()
@@ -49,12 +51,15 @@ export class TransactionWatch {
     this.onEmpty?.()
   }
 
-  /** Reads the state of an ack, together with those that others check in this tick. Never rejects. */
+  /** Reads the state of an ack, in one store call with all other acks that are checked in this tick. Never rejects. */
   async check(ack: AckWatch, boundMs: number): Promise<void> {
     await this.#check(boundMs, ack)
   }
 
-  /** Resolves to no states during an outage, and when all the acks have ended in another way. */
+  /**
+   * Reads and applies the states of these acks. Returns `[]` if the call fails, or if all the acks end in another way
+   * first.
+   */
   async #read(acks: readonly AckWatch[], boundMs: number): Promise<readonly AckState[]> {
     const call = this.queue.send(() => Promise.all(acks.map((ack) => ack.read())), boundMs)
     void Promise.all(acks.map(({ ended }) => ended)).then(() => call.abandon([]))

@@ -1,12 +1,14 @@
 /**
- * What would a release throw away? A released message starts its pipeline again, so each rule that may release one asks here first.
+ * Predicates that say how much finished work a release would discard. A released message restarts its pipeline, so code
+ * that handles an outage, a cooldown or a retry checks them before it releases a message.
  *
- * A claim counts two things. `stagesPassed` counts its stages. A message with a stage behind it keeps its claim while it waits for a lane,
- * and goes on during a drain. `callsPassed` also counts async functions without lanes, because their repeat costs a service's quota too.
- * So after an async `filter`, a stop releases a waiting message at once, but an outage may keep that message in its lane.
+ * A claim has two counters. `stagesPassed` counts its finished stages. A message that has passed a stage keeps its claim
+ * while it waits for a concurrency slot, and continues during `drainMs`. `callsPassed` also counts async functions
+ * without slots, because repeating them uses a service's quota too. So after an async `filter`, a shutdown releases a
+ * waiting message immediately, but an outage may keep that message in its slot.
  *
  * A part has its own counts, in which its split is the first stage. The table gives the answers during a call, unless the row says
- * "waiting". `test/engine/delivery/lost-work.test.ts` plays each row.
+ * "waiting". `test/engine/delivery/lost-work.test.ts` tests each row.
  *
  * | the delivery              | stagesPassed | callsPassed | isFresh | repeatsStages | wouldRepeatParts | cursorKeepsParts | isUntouched |
  * |---------------------------|--------------|-------------|---------|---------------|------------------|------------------|-------------|
@@ -31,15 +33,19 @@ import type { HeldClaim } from '../claim/held-claim.ts'
 import { PartClaim } from '../claim/part-claim.ts'
 import type { AnyDelivery } from './delivery.ts'
 
-/** A release repeats no finished call. The message has passed no stage and no async function, and is whole or still in its split. */
+/**
+ * Whether a release would repeat no finished call: the message has passed no stage or async function, and is either
+ * whole or still inside its split function.
+ */
 export function isFresh({ held, root }: AnyDelivery): boolean {
   const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
   return isWhole && root.callsPassed === 0
 }
 
 /**
- * A release repeats a stage, an async function or finished parts. This is the opposite of `isFresh`, with one exception: a resumable
- * message is made to be split again, so for its parts, the split and the async functions before the split do not count.
+ * Whether a release would repeat a stage, an async function or finished parts. This is the opposite of `isFresh`, with
+ * one exception: for the parts of a resumable split, the split and the async functions before it do not count, because
+ * they are meant to run again.
  */
 export function repeatsStages(delivery: AnyDelivery): boolean {
   const { held, root } = delivery
@@ -49,21 +55,28 @@ export function repeatsStages(delivery: AnyDelivery): boolean {
 }
 
 /**
- * The release of one row sends its whole file back, and the file's other rows run again. So this holds for each part, even before any
- * is done, and for a message that `mapParts` has joined again. It ignores the cursor: also ask `cursorKeepsParts`.
+ * Whether a release would repeat other parts, because releasing one part releases the whole message. True for every
+ * part, even before any has finished, and for a message that `mapParts` has rejoined. It ignores saved progress, so
+ * check `cursorKeepsParts` too.
  */
 export function wouldRepeatParts(held: HeldClaim): boolean {
   if (!(held instanceof PartClaim)) return held.isRejoined
-  // The call of the split has the index -1. It answers for the claim that it splits.
+  // Index -1 represents the split function itself, so the answer depends on the claim that is being split.
   return held.index >= 0 || wouldRepeatParts(held.parent)
 }
 
-/** The next delivery skips all finished parts, because the cursor lists them. A cursor does not list the parts of a split inside a split. */
+/**
+ * Whether the cursor records all finished parts, so that the next delivery skips them. A cursor does not record the
+ * parts of a nested split.
+ */
 export function cursorKeepsParts({ held, root }: AnyDelivery): boolean {
   return root.isResumable && root.lease.partsDone === 0 && (held.parent ?? root) === root
 }
 
-/** No part of the message is done, is in a call, or has passed one. So a release repeats only the split, and the calls before it. */
+/**
+ * Whether no part of the message has finished, is in a call, or has passed a step. A release then repeats only the
+ * split and the calls before it.
+ */
 export function isUntouched({ held, root }: AnyDelivery): boolean {
   return held instanceof PartClaim && held.parent === root && !root.isRejoined && held.areAllUntouched
 }

@@ -1,5 +1,7 @@
 /**
- * Enqueues and acks inside the caller's own transaction.
+ * Implements enqueues and acks inside the user's own database transaction, so that they commit together with the user's
+ * writes. The `…In` functions are for synchronous transactions, and the `…Within` functions for asynchronous ones.
+ * `Queue` and `DeliveryHandle` call them.
  */
 
 import type { Settlement } from '../../contract/api/delivery.ts'
@@ -83,7 +85,7 @@ export function asyncVerbsOf(
   throw new InvalidOptionError('transaction', transaction, expected)
 }
 
-/** The verbs of a driver that also cancels inside a transaction. */
+/** Returns the driver's methods for an asynchronous transaction. Throws unless they include `cancel`. */
 export function changesWithin<T>(queue: OpenQueue<T>, transaction: SqlTransaction): Required<AsyncTransactions> {
   queue.assertUsable()
   const verbs = asyncVerbsOf(queue, transaction)
@@ -91,7 +93,10 @@ export function changesWithin<T>(queue: OpenQueue<T>, transaction: SqlTransactio
   return verbs as Required<AsyncTransactions>
 }
 
-/** The same for a synchronous transaction. Also agrees on the settings of the queue in it. */
+/**
+ * Like `changesWithin`, for a synchronous transaction. If the queue's settings are not loaded yet, loads them inside
+ * it.
+ */
 export function changesIn<T>(queue: OpenQueue<T>, connection: object): Required<OwnTransaction> {
   queue.assertUsable()
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
@@ -100,7 +105,10 @@ export function changesIn<T>(queue: OpenQueue<T>, connection: object): Required<
   return verbs as Required<OwnTransaction>
 }
 
-/** Names the methods of the other kind of transaction, if the backend has that kind. */
+/**
+ * Builds the error for an unsupported kind of transaction. If the backend supports the other kind, the error names
+ * those methods.
+ */
 function unsupported(driver: QueueDriver, backend: string, feature: string): UnsupportedError {
   const others = driver.ownTransaction
     ? 'enqueueIn() and ackIn(), and the other methods that end in In'

@@ -1,4 +1,8 @@
-/** The state that the operators upstream of the handler have added to a delivery. */
+/**
+ * Defines `Passage`, the state that operators attach to a delivery on its way to the handler: failure policies, a
+ * call's timeout, rate-limit charges, or an earlier failure. Each `DeliveryHandle` has one, and operators extend it
+ * with `with()`.
+ */
 
 import { neverPrint } from '../../contract/text/printing.ts'
 import type { Quota } from '../step/rates/rate-charges.ts'
@@ -7,40 +11,52 @@ import type { Run } from '../step/time-limit.ts'
 import type { Deliveries } from './delivery.ts'
 import type { Policies } from './failure/policies.ts'
 
-/** A `rateLimit` that a delivery or a batch has passed, for its key, and the cost that it owes there. */
+/** Records that a delivery or a batch has passed a `rateLimit`, with its key and the cost of a call. */
 export interface RateCharge {
   readonly key: string | undefined
   readonly isShared: boolean
   /** How much of the limit the call takes, in the same unit as `burst`. */
   readonly cost: number
   readonly burst: number
-  /** How long the limit takes to save up its `burst`. */
+  /** How long the limit takes to refill its whole `burst`. */
   readonly burstMs: number
   /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
   payer: Step | undefined
-  /** The end of its cooldown. It may have passed. */
+  /** Returns when the limit's cooldown ends, which may be in the past. */
   coolsUntil(): number
   coolDown(ms: number): void
   endCooldown(): void
   readonly quota: () => Quota
-  /** The operator has paid for the first call. */
+  /** Whether the `rateLimit` operator has already charged the first call. */
   readonly isPrepaid: boolean
-  /** The cost of a call with only some members of a batch. It refers to their payloads, so the payer deletes it after its last call. */
+  /**
+   * Computes the cost of a call with only some members of a batch. It keeps their payloads alive, so `payer` clears it
+   * after its last call.
+   */
   costOf: ((members: Deliveries) => number | undefined) | undefined
 }
 
 export type Additions = Partial<Omit<Passage, 'with'>>
 
-/** A class, because each call with a `timeoutMs` makes one, and V8 spreads objects of several shapes slowly. */
+/**
+ * The state that operators have attached to a delivery. It is a class, because each call with a `timeoutMs` copies it,
+ * and V8 is slow to spread objects of varying shapes.
+ */
 export class Passage {
   readonly policies: Policies
-  /** The abort of one call of a function with `timeoutMs`. It can come although the claim is still held. */
+  /**
+   * The abort state of the current call, if its step has a `timeoutMs`. A timeout aborts the call while the claim is
+   * still held.
+   */
   readonly run?: Run | undefined
-  /** The function of a `filter` or `mapPayload` has failed. The delivery fails once it has passed all failure policies. */
+  /**
+   * Set if the function of a `filter` or a `mapPayload` has thrown. The delivery travels on to collect all failure
+   * policies, and then fails.
+   */
   readonly failure?: { readonly error: unknown } | undefined
-  /** One for each `rateLimit`. See `../step/rates/rate-charges.ts`. */
+  /** One charge for each `rateLimit` that the delivery has passed. See `../step/rates/rate-charges.ts`. */
   readonly charges?: readonly RateCharge[] | undefined
-  /** For the function of a resumable split: where the split must begin. */
+  /** Set for the function of a resumable split: the checkpoint from which it must resume. */
   readonly checkpoint?: { readonly cursor: unknown } | undefined
 
   constructor(

@@ -1,5 +1,7 @@
 /**
- * Lets a move keep the stored JSON of a message. A decode may have rounded its numbers.
+ * Lets a message that is forwarded or moved to another queue keep its stored JSON, if its payload is unchanged.
+ * Encoding the decoded payload again could alter it, because decoding rounds very long numbers. `letter-payload.ts`
+ * calls it.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { ForwardTarget } from '../../contract/api/queue.ts'
@@ -10,16 +12,19 @@ import { endSignalOf } from '../claim/end-signal.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { openQueueOf } from '../store/open-queue.ts'
 
-/** A message that was decoded anew, because user code may have changed its payload in place. */
+/** A freshly decoded copy of the stored payload, for comparison, because user code may have mutated its own copy. */
 interface Original {
   readonly value: unknown
   readonly size: number
 }
 
-/** Without these, each part would decode its whole message, and count its fields. */
+/** Caches the decoded original of a split message. Otherwise each part would decode the whole message again. */
 const originalsOfSplit = new WeakMap<Claim, Original>()
 
-/** Returns the stored JSON of a message instead of its payload, if both are still equal. */
+/**
+ * Returns the message's stored JSON in place of `payload`, if both queues use JSON and `payload` still equals the
+ * stored value.
+ */
 export async function asStored<U>(
   held: HeldClaim,
   to: ForwardTarget<U>,
@@ -28,7 +33,7 @@ export async function asStored<U>(
 ): Promise<U> {
   const { codec } = held.queue
   const target = openQueueOf(to)
-  // With `autoAck` the claim is over.
+  // Under `autoAck` the claim is already over, so its end signal would abort the wait at once.
   if (target && !target.isReady) await target.ready(held.options.autoAck ? undefined : endSignalOf(held))
   if (codec?.name !== 'json' || target?.codec?.name !== 'json') return payload as U
   const isChanged = mayDiffer && !isEqual(payload, originalsOfSplit.get(held.claim) ?? (await decodeAnew(held, codec)))
@@ -42,7 +47,7 @@ async function decodeAnew({ claim, parent }: HeldClaim, codec: AsyncCodec<unknow
   return original
 }
 
-/** A payload may be too deep for the comparison. It then counts as changed, and is encoded anew. */
+/** A payload that is nested too deeply to compare counts as changed, and is encoded again. */
 function isEqual(payload: unknown, { value, size }: Original): boolean {
   try {
     return countFields(payload) === size && isDeepStrictEqual(payload, value)

@@ -1,5 +1,6 @@
 /**
- * Stores the copies that forwards and moves make. Those of one tick, such as the members of a batch, go with one call.
+ * Enqueues messages into another queue, when a forward or a move cannot do that atomically with its ack. `forward.ts`
+ * and `toQueue` call it. Messages from the same tick, such as the members of a batch, share one store call.
  */
 import type { EnqueueStatus, NewMessage } from '../../contract/driver/driver.ts'
 import { BackendUnavailableError } from '../../contract/errors/errors.ts'
@@ -13,7 +14,10 @@ const gather = gathering(storeAllOrEach)
 
 export const storeTogether: StoreCopy = async (target, message) => gather(target, message)
 
-/** Several messages go without `isCopy`. With it, a queue that lacks room for one of them would make dead letters of them all. */
+/**
+ * Enqueues messages with one store call. For several messages it clears `isCopy`, because a queue that is too full for
+ * one of them would otherwise make all of them dead letters.
+ */
 export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Promise<readonly EnqueueStatus[]> {
   const sent = messages.length > 1 ? messages.map(asRefusable) : messages
   return target.calls
@@ -27,7 +31,10 @@ function asRefusable(message: NewMessage): NewMessage {
 
 export const storeAlone: StoreCopy = async (target, message) => (await storeAll(target, [message]))[0] ?? 'enqueued'
 
-/** A store refuses a whole call, although it may have room for some of its messages. And in one call, no message replaces another. */
+/**
+ * Tries one store call for all messages, and falls back to one call each if the store rejects it, because some of them
+ * may still fit. Also uses separate calls if one message must replace another, which does not work within one call.
+ */
 async function storeAllOrEach(
   target: AnyQueue,
   messages: readonly NewMessage[],

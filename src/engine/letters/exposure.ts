@@ -1,5 +1,7 @@
 /**
- * Keeps a payload from leaving its codec by accident. The codec may encrypt, and a new queue without one stores readable JSON.
+ * Prevents an encrypted payload from being stored as plain JSON by accident. That would happen if a queue with a custom
+ * codec moved messages, by `deadLetter({ to })` or `setAside`, to a queue that has no `codec` option. The check runs
+ * when a consumer starts, and again before each move.
  */
 import { ownCodec } from '../../contract/codecs/codec.ts'
 import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
@@ -7,7 +9,7 @@ import { type AnyQueue, openQueueOf } from '../store/open-queue.ts'
 
 type Home = Pick<AnyQueue, 'name' | 'options'>
 
-/** The error for a queue `to` that names no codec, although `home` has one of its own. */
+/** Returns an error if `home` has a custom codec, but the target queue `to` has no `codec` option. */
 export function exposureOf(home: Home, to: object | undefined, field: string): Error | undefined {
   const [own, target] = [ownCodec(home.options.codec), to && openQueueOf(to)]
   if (!own || !target || target.options.codec) return undefined
@@ -18,7 +20,7 @@ export function exposureOf(home: Home, to: object | undefined, field: string): E
   return new InvalidOptionError(field, target.name, 'a queue with a codec', message)
 }
 
-/** Throws at the start of a consumer, for each queue that its pipeline is known to move messages to. */
+/** Throws if any known target queue of a pipeline fails the `exposureOf` check. Called when a consumer starts. */
 export function refuseExposure(
   home: Home,
   lettersTo: readonly (object | undefined)[],

@@ -1,8 +1,10 @@
 /**
- * Tells the sender of a routed letter which codec has written the letter's bytes.
+ * Records which codec wrote the bytes of a routed dead letter, in a header called its *mark*, and uses the mark to
+ * convert the bytes back when the dead letter returns to its original queue.
  *
- * Say a codec writes `{ value, dates }`, and the other queue has `json()`, which refuses the `Date`. The letter then keeps
- * its stored bytes. Those are JSON too, so only a mark tells them from a converted payload.
+ * For example, a custom codec writes `{ value, dates }`, and the dead-letter queue uses `json()`, which rejects a
+ * `Date`. The dead letter then keeps its original bytes. Those are valid JSON too, so only the mark shows that they
+ * were not converted.
  */
 import { type AsyncCodec, isStandIn, json, storedJson } from '../../contract/codecs/codec.ts'
 import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'
@@ -20,8 +22,9 @@ export function codecOf({ codec }: { readonly codec: AsyncCodec<never> | Codec |
 }
 
 /**
- * Returns the bytes of a letter in the format of `own`, the codec of its first queue. Returns `undefined` if this process
- * cannot make them, or if the letter was transformed. Keeps the bytes if it can, so that no number is rounded.
+ * Returns a dead letter's bytes in the format of `own`, the codec of its original queue. Returns `undefined` if this
+ * process cannot convert them, or if the payload was transformed. Reuses the stored bytes if possible, so that no
+ * number is rounded.
  */
 export async function bytesForHome(own: Codec, other: Codec, letter: LetterContent): Promise<Uint8Array | undefined> {
   const [{ bytes }, mark] = [letter, markIn(letter.headers)]
@@ -33,12 +36,15 @@ export async function bytesForHome(own: Codec, other: Codec, letter: LetterConte
   return (mayBeOwn(own, other, bytes) ? await keep() : undefined) ?? convertIfAble()
 }
 
-/** Returns the mark for a letter that keeps its stored `bytes`, and so the format of `own`. */
+/** Returns the mark for a dead letter that keeps its original bytes, in the format of the codec `own`. */
 export function markOfKept(own: Codec, other: Codec): string | undefined {
   return own.name === other.name ? undefined : storedAs(own.name)
 }
 
-/** Returns the mark for a letter whose payload `other` encodes. A file in a queue of bytes may have the format of `own` too. */
+/**
+ * Returns the mark for a dead letter whose payload is encoded by `other`. It needs one only if `other` is `bytes()`,
+ * and `own` could mistake the bytes for its own format.
+ */
 export async function markOfEncoded(own: Codec, other: Codec, payload: unknown): Promise<string | undefined> {
   if (other.name !== 'bytes' || !(payload instanceof Uint8Array)) return undefined
   const misread = await read(own, payload)
@@ -50,12 +56,15 @@ interface Read {
   readonly value: unknown
 }
 
-/** Fulfils with `undefined` if the codec refuses the bytes. */
+/** Decodes the bytes. Resolves to `undefined` if the codec rejects them. */
 export function read(codec: Codec, bytes: Uint8Array): Promise<Read | undefined> {
   return unlessRefused(async () => ({ value: await decodeBy(codec, bytes) }))
 }
 
-/** The rule for a letter without a mark. `json()` has not written bytes that are no JSON. */
+/**
+ * Whether the bytes of a dead letter without a mark may be in the format of `own`. Invalid JSON cannot have come from
+ * `json()`.
+ */
 function mayBeOwn(own: Codec, other: Codec, bytes: Uint8Array): boolean {
   return other.name === own.name || other.name === 'bytes' || (other.name === 'json' && !storedJson(bytes))
 }

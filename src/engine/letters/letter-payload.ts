@@ -1,7 +1,9 @@
 /**
- * The payload of a routed letter, on its way to the other queue.
+ * Chooses the form in which a payload is stored when its message moves to another queue: the schema's output, the
+ * schema's input, or the raw stored bytes. `forward.ts` uses it for routed dead letters, and `toQueue` for forwards.
  *
- * A letter is always made from the stored bytes, because the failed handler may have changed its payload in place.
+ * A dead letter is built from the stored bytes whenever possible, because the failed handler may have mutated its
+ * payload.
  */
 
 import type { ForwardTarget } from '../../contract/api/queue.ts'
@@ -18,17 +20,20 @@ import { isAlike } from './payload-walks.ts'
 
 export interface LetterPayload {
   readonly payload: unknown
-  /** What a sender must know to return the payload. `contract/reserved/origin.ts` has the marks. */
+  /**
+   * Says how the payload was converted, which is needed to send it back. `contract/reserved/origin.ts` defines the
+   * marks.
+   */
   readonly mark?: string | undefined
 }
 
-/** The payload as the handler got it, which is the output of the queue's schema. */
+/** Returns the payload as the handler received it, which is the output of the queue's schema. */
 export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const { schema } = held.queue.options
   if (!schema) return inputOf(held, to)
   const home = held.queue as OpenQueue<unknown>
   const output = await unlessRefused(async () => ({ value: await decode(home, held.claim.bytes) }))
-  // A schema that looks a value up may refuse the message by now. Only the handler's copy is left then.
+  // A schema that looks values up may reject the message by now. In that case, fall back to the handler's copy.
   const payload: unknown = await asStored(held, to, output ? output.value : held.payload)
   if (payload instanceof Encoded) return { payload }
   if (!output) return { payload, mark: TRANSFORMED }
@@ -42,13 +47,13 @@ export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promi
 }
 
 /**
- * Says whether the other queue must get the payload from before the schema, because its own schema would convert the output a second
- * time. It gets the output if its schema was written for that: it refuses the input, or it only checks the output.
+ * Whether the target queue must get the schema's input, because its own schema would convert the output a second time.
+ * `false` if the target's schema expects the output: it rejects the input, or leaves the output unchanged.
  */
 async function needsInput(held: HeldClaim, to: ForwardTarget<never>): Promise<boolean> {
   const schema = openQueueOf<unknown>(to)?.options.schema
   if (!schema) return false
-  // Each is decoded anew, because a schema may convert in place.
+  // Decode afresh for each use, because a schema may mutate its input.
   const input = () => decodeBy(codecOf(held.queue), held.claim.bytes)
   const output = () => decode(held.queue as OpenQueue<unknown>, held.claim.bytes)
   const leadsToOutput = (form: () => unknown): Promise<boolean | undefined> =>
@@ -58,7 +63,7 @@ async function needsInput(held: HeldClaim, to: ForwardTarget<never>): Promise<bo
   return ofInput !== undefined && (ofInput || !(await leadsToOutput(output)))
 }
 
-/** The form in which another queue must store the payload of a delivery, so that its workers get that same payload. */
+/** Returns the form of `payload` that the queue `to` must store, so that its workers receive that same payload. */
 export async function formFor(held: HeldClaim, to: ForwardTarget<never>, payload: unknown): Promise<unknown> {
   const home = held.queue as OpenQueue<unknown>
   const isOutput = async () => isAlike(await decode(home, held.claim.bytes), payload)
@@ -66,7 +71,7 @@ export async function formFor(held: HeldClaim, to: ForwardTarget<never>, payload
   return asStored(held, to, isInput ? await decodeBy(codecOf(home), held.claim.bytes) : payload)
 }
 
-/** The payload before the queue's schema. The schema of the other queue checks it. */
+/** Returns the decoded payload before the queue's schema is applied. The target queue's schema then validates it. */
 export async function inputOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const input = await decodeBy(codecOf(held.queue), held.claim.bytes)
   const payload = await asStored(held, to, input, false)
@@ -82,7 +87,10 @@ async function encodedBy(
   return { payload, mark: other && (await markOfEncoded(codecOf(held.queue), other, payload)) }
 }
 
-/** The stored bytes, which no queue refuses. They are converted if the other queue has a format that can hold them. */
+/**
+ * Returns the stored bytes, marked to bypass the target's schema. They are converted to the target's codec if it can
+ * represent them.
+ */
 export async function storedFormOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const { bytes } = held.claim
   const own = codecOf(held.queue)
@@ -100,8 +108,8 @@ export async function storedFormOf(held: HeldClaim, to: ForwardTarget<never>): P
 }
 
 /**
- * Says whether a stored value comes back from the other queue's codec. One that writes JSON may turn a `Date` into a
- * text, and the first queue's codec or schema may undo that.
+ * Whether a value survives a round trip through the target queue's codec. A JSON-based codec may turn a `Date` into a
+ * string, which counts as surviving if the original queue's codec or schema restores it.
  */
 async function survives(held: HeldClaim, other: AsyncCodec<unknown> | undefined, value: unknown): Promise<boolean> {
   const [home, own] = [held.queue as OpenQueue<unknown>, codecOf(held.queue)]
@@ -110,14 +118,18 @@ async function survives(held: HeldClaim, other: AsyncCodec<unknown> | undefined,
     if (isAlike(letter, value)) return true
     const returned = await encodeBy(own, letter)
     if (isAlike(await decodeBy(own, returned), value)) return true
-    // A codec that adds a time or a function gives another value at each decode, so a difference proves nothing.
+    // A codec that adds a timestamp or a function decodes to a different value each time, so a difference proves
+    // nothing.
     if (!isAlike(await decodeBy(own, held.claim.bytes), value)) return true
     return !!home.options.schema && isAlike(await decode(home, returned), await decode(home, held.claim.bytes))
   }
   return (await unlessRefused(check)) ?? false
 }
 
-/** Returns a value as the other queue's codec would. `json()` refuses each value that it would change. */
+/**
+ * Encodes and decodes a value with the target queue's codec. Skips `json()`, which rejects any value that it would
+ * change.
+ */
 async function passThrough(
   other: AsyncCodec<unknown> | undefined,
   own: AsyncCodec<unknown>,
@@ -125,7 +137,7 @@ async function passThrough(
 ): Promise<unknown> {
   if (!other || other === json() || other.name === own.name) return value
   const encoded = await encodeBy(other, value)
-  // A worker with a public key can only encode. That is no sign of a change.
+  // A worker that has only a public key can encode but not decode. Assume that the value is unchanged then.
   const letter = await unlessRefused(async () => ({ value: await decodeBy(other, asBytes(encoded, 'payload')) }))
   return letter ? letter.value : value
 }

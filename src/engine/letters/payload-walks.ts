@@ -1,11 +1,15 @@
 /**
- * Compares two payloads field by field. A payload may be large or deep, so no walk recurses.
+ * Compares two payloads field by field, to find out whether a codec, a schema or a repair has changed a dead letter's
+ * payload. The traversals are iterative, because a deeply nested payload would overflow the stack.
  */
 import { isDeepStrictEqual } from 'node:util'
 
 type Container = Readonly<Record<string | symbol, unknown>>
 
-/** A value in one payload, and its `twin` at the same path in the other. */
+/**
+ * A value in one payload, and its `twin` at the same path in the other payload. `place` is `path` without array
+ * indexes.
+ */
 interface Spot {
   readonly path: string
   readonly place: string
@@ -14,14 +18,14 @@ interface Spot {
 }
 
 /**
- * Like `isDeepStrictEqual`, but a field that is `undefined` may be absent, as in `json()`. And -0 equals 0.
- * It also compares the results of `toJSON`, which show the private fields that a codec may write.
+ * Like `isDeepStrictEqual`, except that an `undefined` field equals a missing one, as in `json()`, and -0 equals 0. It
+ * also compares the results of `toJSON`, which can reveal private fields that a codec would write.
  */
 export function isAlike(first: unknown, second: unknown): boolean {
-  // An object may occur at several paths, with another twin at each.
+  // Track visited pairs rather than objects, because one object may occur at several paths with different counterparts.
   const twins = new Map<unknown, Set<unknown>>()
   const open = [[first, second]]
-  // The loop also visits the pairs that it adds.
+  // Iterating an array also visits the items that are pushed during the loop.
   for (const [one, other] of open) {
     if (one === other || twins.get(one)?.has(other)) continue
     if (!isContainer(one) || !isContainer(other)) {
@@ -40,7 +44,7 @@ function haveSameClassAndJson(one: Container, other: Container): boolean {
   if (Object.getPrototypeOf(one) !== Object.getPrototypeOf(other)) return false
   const [json, twin] = [jsonOf(one), jsonOf(other)]
   if (isDeepStrictEqual(json, twin)) return true
-  // A `toJSON` may add a field that is new at each call, such as a time. Only the other fields show a change.
+  // `toJSON` may add a field that differs at each call, such as a timestamp. Ignore such fields.
   const varying = new Set(Array.from(differingLeaves(json, jsonOf(one)), ({ place }) => place))
   const isSteady = (place: string): boolean => !varying.has(place)
   return varying.size > 0 && !findLeaf(json, twin, isSteady) && !findLeaf(twin, json, isSteady)
@@ -57,7 +61,7 @@ function namesIn(value: Container): (string | symbol)[] {
   return [...Object.keys(value), ...symbols, ...(Array.isArray(value) ? ['length'] : [])]
 }
 
-/** Returns the path of the first of the `differingLeaves` that fits. */
+/** Returns the path of the first of the `differingLeaves` for which `fits` returns `true`. */
 export function findLeaf(
   payload: unknown,
   other: unknown,
@@ -68,8 +72,8 @@ export function findLeaf(
 }
 
 /**
- * Lists the leaves of `payload` that `other` does not have at their path. A leaf is a value without fields or items. Its
- * place is its path without the indexes.
+ * Yields the leaves (values without fields or items) of `payload` that differ from the value at the same path in
+ * `other`.
  */
 export function* differingLeaves(payload: unknown, other: unknown): Generator<Spot, undefined> {
   const seen = new Set<unknown>()
@@ -85,7 +89,7 @@ export function* differingLeaves(payload: unknown, other: unknown): Generator<Sp
   }
 }
 
-/** Adds the fields or items that may differ from those of the twin. The first ends up on top. */
+/** Pushes the fields or items that may differ onto the stack `open`, in reverse, so that the first is visited first. */
 function addChildren(open: Spot[], { path, place, twin }: Spot, parent: Container): void {
   const [isList, others] = [Array.isArray(parent), isContainer(twin) ? twin : undefined]
   for (const name of Object.keys(parent).reverse()) {
@@ -95,7 +99,10 @@ function addChildren(open: Spot[], { path, place, twin }: Spot, parent: Containe
   }
 }
 
-/** An instance of a user's class counts, but no `Date`, `Map` or `Uint8Array`. */
+/**
+ * True for arrays, plain objects and instances of user classes. False for built-ins such as `Date`, `Map` or
+ * `Uint8Array`.
+ */
 function isContainer(value: unknown): value is Container {
   if (typeof value !== 'object') return false
   return Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]'

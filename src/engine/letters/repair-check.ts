@@ -1,7 +1,10 @@
 /**
- * Refuses a repair that has begun with the output of a schema, although the queue takes the schema's input.
+ * Rejects a repaired dead letter that the queue's schema would convert twice. That happens if the repair starts from
+ * the schema's output, because the queue expects the schema's input. Every way of sending a repaired dead letter back
+ * calls this check.
  *
- * If a schema turns 25 euros into 2,500 cents, a caller who does mean 2,500 euros says so with the option `repair`.
+ * For example, a schema turns 25 euros into 2,500 cents, and sending 2,500 back would turn it into 250,000. A caller
+ * who really means 2,500 euros uses the `repair` option.
  */
 import { inspect } from 'node:util'
 import { decodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'
@@ -14,9 +17,9 @@ import { bytesForHome, codecOf, type LetterContent } from './letter-format.ts'
 import { differingLeaves, findLeaf } from './payload-walks.ts'
 
 export interface RepairedLetter extends LetterContent {
-  /** The id in the first queue. */
+  /** The message's id in its original queue. */
   readonly id: string
-  /** The queue that holds the letter. */
+  /** The queue that holds the dead letter now. */
   readonly from: OpenQueue<unknown>
 }
 
@@ -25,22 +28,28 @@ const CONVERTED_TWICE =
   'deadLetters.requeue(id, { repair }). A routed dead letter keeps that input if you use deadLetter({ to, all: true }), ' +
   'and a worker of the "to" queue receives that input if that queue has no schema'
 
-/** Checks a letter that returns to `home` with the bytes `repaired`. Returns a warning if this process cannot check it. */
+/**
+ * Checks a dead letter that returns to `home` with the payload `repaired`. Throws if a value would be converted twice.
+ * Returns a warning if this process cannot check that.
+ */
 export async function checkRepair(
   home: OpenQueue<unknown>,
   letter: RepairedLetter,
   repaired: Uint8Array,
 ): Promise<Problem | undefined> {
   const { id, from } = letter
-  // An outage of the other queue's codec must not stop a repair that does not need that codec.
+  // Ignore errors, so that an outage of the dead-letter queue's codec does not block a repair that does not need it.
   const field = home.options.schema && (await findConvertedTwice(home, letter, repaired).catch(() => undefined))
   if (field) throw new PayloadError(field, undefined, CONVERTED_TWICE)
-  // The comparison needs the schema, and cannot see what another codec has changed.
+  // The check is only reliable with the schema, and if both queues have the same codec.
   const isChecked = home.options.schema && from.codec?.name === home.codec?.name
   return isTransformed(letter) && !isChecked ? ['unchecked-repair', { id }] : undefined
 }
 
-/** Finds a value that the caller was shown and has kept, that was not stored, and that the schema changes again. */
+/**
+ * Returns the path of a value that the repair has copied from the schema's output, that is not in the stored input, and
+ * that the schema would change again.
+ */
 async function findConvertedTwice(
   home: OpenQueue<unknown>,
   letter: RepairedLetter,
@@ -62,12 +71,12 @@ async function findConvertedTwice(
   })
 }
 
-/** Uses the place and not the path, because a repair may remove an item from a list. */
+/** Identifies a value by its path without array indexes, because a repair may remove items from an array. */
 function identify(place: string, value: unknown): string {
   return `${place} ${typeof value} ${typeof value === 'object' ? inspect(value) : String(value)}`
 }
 
-/** A payload that does not decode has no leaves. */
+/** Returns the identities of all leaves of a payload. Empty if the payload does not decode. */
 async function leavesOf(read: () => unknown): Promise<ReadonlySet<string>> {
   const leaves = differingLeaves(await unlessRefused(read), undefined)
   return new Set(Array.from(leaves, ({ place, value }) => identify(place, value)))

@@ -1,12 +1,18 @@
-/** Finds the cause of a warning in an event. */
+/**
+ * Maps an event or a failure to the warning that it should trigger: a `Problem`, which is a cause from `causes/` with
+ * its facts. `Warnings` and `Reporter` call it.
+ */
 import type { Failure, OwnEvent } from '../../contract/monitoring/events.ts'
 import type { Problem } from './causes/index.ts'
 import { CAUSES } from './causes/index.ts'
 
-/** A driver sends only a code and a text. So each of these causes has a different code. */
+/**
+ * The causes that drivers report. A driver sends only a code and a text, so each of these causes needs a different
+ * code.
+ */
 const OF_DRIVERS = ['broker', 'consumer-timeout', 'target'] as const
 
-/** Returns `undefined` if the event alone does not name a cause. */
+/** Returns the warning for an event, or `undefined` if the event alone does not identify a cause. */
 export function problemIn(event: OwnEvent): Problem | undefined {
   switch (event.type) {
     case 'circuit-opened':

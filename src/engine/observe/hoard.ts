@@ -1,15 +1,19 @@
 /**
- * Describes a backlog that waits in one worker, where no other worker can claim it. With a single worker that does no harm, so only a
- * report tells of it, and no warning.
+ * Types and thresholds for a *hoard*: a backlog that is buffered inside one worker, where other workers cannot claim
+ * it. Operators that buffer messages detect hoards, and `Meter` puts the largest into the report. There is no warning,
+ * because a hoard is harmless if only one worker runs.
  */
 
 import type { HoardReport } from '../../contract/monitoring/report.ts'
 
-/** Fewer messages, or a shorter wait, may just keep the lanes busy. */
+/**
+ * The minimum size and waiting time of a hoard. A smaller or shorter backlog may just be keeping the concurrency slots
+ * busy.
+ */
 export const MIN_HOARD = 20
 export const MIN_HOARD_MS = 5_000
 
-/** Returns the hoard of one operator, if it has one now. */
+/** Returns the backlog that one operator is currently buffering, or `undefined` if it is not a hoard. */
 export type Hoarder = (now: number) => HoardReport | undefined
 
 export function largestHoard(hoards: readonly (HoardReport | undefined)[]): { readonly hoard?: HoardReport } {

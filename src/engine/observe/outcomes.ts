@@ -1,20 +1,28 @@
 /**
- * Counts how the calls of one step end, and remembers how long they take.
+ * Counts the successes, failures and `RetryAfter`s of one step's calls, and tracks their durations and outages. Each
+ * `Meter` has an `Outcomes`, whose figures let a report say whether failures or an overloaded service limit the
+ * pipeline.
  */
 import type { Claim } from '../../contract/driver/driver.ts'
 import type { CallTimes, LatestWork, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.ts'
 import { printable, shortened } from '../../contract/text/safe-text.ts'
 import { describeReason } from './causes/describe.ts'
 
-/** The quickest of this many calls varies little, even if single calls vary a lot. */
+/** Call times are compared by the fastest of this many calls, which is stable even if single calls vary a lot. */
 const SAMPLE = 16
-/** The diagnosis judges failing work by this many of the latest messages or runs. One 32-bit integer holds a bit for each. */
+/**
+ * How many of the latest messages or runs the diagnosis uses to judge a failure rate. Each is one bit of a 32-bit
+ * integer.
+ */
 export const LATEST = 32
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200
-/** Masking a whole page of HTML takes milliseconds. Each half of this length still holds the longest URL that gets a mask. */
+/**
+ * An error text is cut to this length before passwords are masked, because masking a whole HTML page takes
+ * milliseconds. Half of this length still fits the longest URL that is masked.
+ */
 const MAX_MASKED_LENGTH = 8_500
-/** How long a probe may take beyond its `timeoutMs`, as far as the report is concerned. */
+/** How long an outage stays in the report after its next probe (test call) should have timed out. */
 const PROBE_MS = 30_000
 
 export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedOut: 0, refused: 0, repeated: 0 }
@@ -35,24 +43,32 @@ type OutcomeDetails = StepCounts &
 
 export class Outcomes {
   timeoutMs: number | undefined
-  /** The messages that have failed since the last success, although neither they nor their keys had failed before. */
+  /**
+   * How many messages have failed since the last success, counting only first deliveries whose key was not already in
+   * an outage.
+   */
   newFailures = 0
   readonly #failedClaims = new WeakSet<Claim>()
   #otherFailures = 0
-  /** A bit for each of the latest first deliveries, set if it has failed. The lowest is the newest. */
+  /** One bit for each of the latest first deliveries, set if that delivery failed. The lowest bit is the newest. */
   #latest: number | undefined
   #counts = { ...NO_COUNTS }
   #members = 0
   #failedInARow = 0
-  /** Only the text, because an error may hold a response and its socket. */
+  /**
+   * The text of the latest error. The error object is not kept, because it may hold an HTTP response and its socket.
+   */
   #lastError: string | undefined
   #startedAt: number | undefined
   #succeededAt: number | undefined
   #coolsUntil = Number.NEGATIVE_INFINITY
-  /** For each service: its outage, and when its next probe is due. */
+  /** The current outage of each service, and when its next probe (test call) is due. */
   readonly #outages = new Map<object, { readonly outage: OutageReport; until: number }>()
   #slowestMs = 0
-  /** Only the largest calls are timed, because a smaller batch is quicker. */
+  /**
+   * The durations of the calls with the largest batch size so far. Smaller batches are faster, so they are not
+   * comparable.
+   */
   #timed = { size: 0, count: 0, firstMs: 0, latestMs: [] as number[] }
 
   onCall(members: number, repeated: number): void {
@@ -61,7 +77,7 @@ export class Outcomes {
     this.#members += members
   }
 
-  /** `firsts` of them were in their first delivery. */
+  /** Counts successful messages. `firsts` is how many of them were in their first delivery. */
   onSucceeded(count: number, firsts = 0): void {
     if (firsts > 0) this.#latest = firsts < LATEST ? (this.#latest ?? 0) << firsts : 0
     this.#counts.succeeded += count
@@ -90,7 +106,10 @@ export class Outcomes {
     this.#coolsUntil = Math.max(this.#coolsUntil, until)
   }
 
-  /** A failed call was part of an outage. Where most calls fail for another cause, the count of those stays high. */
+  /**
+   * Records that a failed call was part of an outage. Halves the count of other failures, which therefore stays high
+   * only if most calls fail for another reason.
+   */
   onFailedInOutage(): void {
     this.#otherFailures = Math.floor(this.#otherFailures / 2)
     this.#latest &&= 0
@@ -107,7 +126,7 @@ export class Outcomes {
     this.#outages.delete(service)
   }
 
-  /** A call with `size` members has succeeded after `ms`. */
+  /** Records that a call with `size` messages has succeeded after `ms` milliseconds. */
   onTimed(size: number, ms: number): void {
     this.#slowestMs = Math.max(this.#slowestMs, ms)
     if (size > this.#timed.size) this.#timed = { size, count: 0, firstMs: ms, latestMs: [] }
@@ -116,11 +135,12 @@ export class Outcomes {
     timed.count += 1
     if (timed.count <= SAMPLE) timed.firstMs = Math.min(timed.firstMs, ms)
     timed.latestMs.push(ms)
-    // An overloaded service may answer only a few calls in time, and the latest of them must not include the first.
+    // Keep only the last third of the calls. An overloaded service may answer few calls in time, and `latestMs` must
+    // not overlap with the fast first calls.
     if (timed.latestMs.length > Math.min(SAMPLE, Math.ceil(timed.count / 3))) timed.latestMs.shift()
   }
 
-  /** Returns the counts since the last reading, which was at `since`, and begins anew. */
+  /** Returns the counts since the previous read, which was at `since`, and resets them. */
   read(since: number): OutcomeDetails {
     const counts = this.#counts
     const batchSize = this.#members / (counts.calls || 1)
@@ -143,14 +163,18 @@ export class Outcomes {
     }
   }
 
-  /** Forgets an outage that no failure has confirmed lately, because another worker may have made its next probe. */
+  /**
+   * Returns the outage to report. First drops outages that no failure has confirmed lately, because another worker may
+   * have made the probe that ended them.
+   */
   #longestOutage(now: number): Pick<StepDetails, 'outage'> {
     const probeMs = PROBE_MS + (Number.isFinite(this.timeoutMs) ? Number(this.timeoutMs) : 0)
     for (const [service, entry] of this.#outages) {
       if (entry.outage.since < (this.#succeededAt ?? 0)) entry.until = Math.min(entry.until, now + PROBE_MS)
       if (entry.until + probeMs < now) this.#outages.delete(service)
     }
-    // After a bad deploy, no success shows that the outage of a dead tenant is old. But most calls then fail for another cause.
+    // Report no outage if nothing has ever succeeded and most calls fail for another reason, as after a bad deploy.
+    // Without a success, the old outage of one tenant would look like an outage of the whole step.
     if (this.#succeededAt === undefined && this.#otherFailures >= MANY_OTHER_FAILURES) return {}
     const outages = [...this.#outages.values()].map(({ outage }) => outage)
     return leadingOutage(outages, this.#succeededAt ?? this.#startedAt)
@@ -173,14 +197,20 @@ function latestIn(bits: number): LatestWork {
   return { failed, succeeded: LATEST - Math.clz32(bits) - failed }
 }
 
-/** Keys that have been down for hours must not hide a new outage of all keys. */
+/**
+ * Picks the outage to report: the oldest that began after the last success, or else the oldest of all. That way, a key
+ * that has been down for hours does not hide a new outage of all keys.
+ */
 export function leadingOutage(outages: readonly OutageReport[], succeededAt = 0): Pick<StepDetails, 'outage'> {
   const sorted = outages.toSorted((one, other) => one.since - other.since)
   const outage = sorted.find(({ since }) => since >= succeededAt) ?? sorted[0]
   return outage ? { outage } : {}
 }
 
-/** Keeps the end, which has the innermost cause. Without the copy, the pieces would keep the whole text in memory. */
+/**
+ * Masks and shortens an error text for a report. Keeps its end, which has the innermost cause. Returns a copy, because
+ * a sliced string keeps the whole original in memory.
+ */
 export function shortError(text: string): string {
   return structuredClone(shortened(printable(shortened(text, MAX_MASKED_LENGTH)), MAX_ERROR_LENGTH))
 }

@@ -1,5 +1,6 @@
 /**
- * Counts how the messages of one consumer end, and sends its events and warnings.
+ * Each consumer has one `Reporter`, to which its claims and steps report what happens. It counts how messages are
+ * settled for the `Summary`, emits `source.events`, calls `onFailure`, and forwards problems to `Warnings`.
  */
 import type { LeaseLostError } from '../../contract/errors/errors.ts'
 import {
@@ -19,7 +20,7 @@ import { eventOf, type Warnings } from './warnings.ts'
 
 export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
 
-/** Adds up summaries, number by number. */
+/** Sums several summaries field by field. `nothing` has the fields, with the value 0. */
 export function addUp<N extends string>(nothing: Record<N, number>, accounts: readonly Record<N, number>[]) {
   const sum = { ...nothing }
   for (const name of Object.keys(sum) as N[]) for (const account of accounts) sum[name] += account[name]
@@ -30,9 +31,12 @@ export class Reporter {
   readonly warnings: Warnings
   readonly events: EventSink
   readonly onFailure: ((failure: Failure) => void) | undefined
-  /** The outcomes of the source, if the sink wants reports. */
+  /** The source's success and failure counters. Only set if the sink makes reports. */
   readonly outcomes?: Outcomes | undefined
-  /** Whether `outlastOutages` would let a message wait after this error. Absent if the consumer has that policy. */
+  /**
+   * Returns whether `outlastOutages` would treat an error as an outage. `undefined` if the consumer already uses that
+   * policy.
+   */
   readonly couldOutlast?: ((error: unknown) => boolean) | undefined
   readonly #counts: { -readonly [K in keyof Summary]: number } = { ...NOTHING_DONE }
   #progressedAt: number
@@ -57,18 +61,21 @@ export class Reporter {
     return this.#counts
   }
 
-  /** User code has settled a message or a part. */
+  /** Whether any message has been acked, requeued or dead-lettered, or any part has finished. */
   get hasSettled(): boolean {
     const { acked, requeued, deadLettered } = this.#counts
     return this.#hasDoneParts || acked + requeued + deadLettered > 0
   }
 
-  /** When the last message was settled or has left a stage, or its handler has reported progress. A release does not count. */
+  /**
+   * When the pipeline last made progress: a message was settled or left a stage, or a handler reported progress. A
+   * release does not count.
+   */
   get progressedAt(): number {
     return this.#progressedAt
   }
 
-  /** Emits an event, and warns if it shows a problem. */
+  /** Emits an event, and also a warning if the event indicates a problem. */
   emit(event: OwnEvent, problem?: Problem): void {
     if (!this.events.emit(event)) this.warnings.onEvent(event, problem)
   }
@@ -82,7 +89,7 @@ export class Reporter {
     this.emit({ type: 'error', error })
   }
 
-  /** A function in the user's options has thrown, and the consumer continues without its answer. */
+  /** Reports that a callback in the user's options has thrown. The consumer continues without the callback's result. */
   onCallbackError(error: unknown): void {
     this.emit({ type: 'error', error }, ['callback', { error }])
   }
@@ -94,10 +101,11 @@ export class Reporter {
     this.warnings.onEvent(event, problemOfFailure(event, this.couldOutlast))
   }
 
-  /** For a failure of which the driver or `outlastOutages` warns. */
+  /** Reports a failure without a warning, for cases in which the driver or `outlastOutages` gives its own warning. */
   onFailedSilently(failure: Omit<Failure, 'queue' | 'payload'>, payload: unknown): void {
     const full = { queue: this.warnings.queue, ...failure }
-    // Programs log their failures, so the payload is not enumerable. The records of runs and schedules are not the user's payloads.
+    // `payload` is not enumerable, so that logging a failure does not print it. It is omitted for the internal queues
+    // of runs and schedules, whose messages are not user payloads.
     const hidden = { value: holdsRecords(full.queue) ? undefined : payload, writable: true, configurable: true }
     const { onFailure } = this
     if (!failure.batchSize && !failure.part) this.outcomes?.onFailed(1, failure.error)
@@ -115,14 +123,15 @@ export class Reporter {
     this.onMoved()
   }
 
-  /** A message has moved on in its pipeline. */
+  /** Records that a message has advanced in the pipeline, which updates `progressedAt`. */
   onMoved(now = this.warnings.clock.now()): void {
     this.#progressedAt = now
   }
 
   onSettled(id: string, as: SettledAs, isAfterStop: boolean): void {
     const counts = this.#counts
-    // Messages that go back from their wait would else keep alive the hung message that they wait for.
+    // A release is not progress. Otherwise, releasing the messages that wait behind a hung message would keep that
+    // message alive.
     if (as !== 'released') this.#progressedAt = this.warnings.clock.now()
     if (as === 'acked') counts.acked += 1
     else if (as === 'requeued') counts.requeued += 1
@@ -139,13 +148,16 @@ export class Reporter {
     this.emit({ type: why === 'taken' ? 'lease-lost' : 'lease-expired', id })
   }
 
-  /** The store did not confirm a settlement in time. */
+  /** Counts a settlement with an unknown outcome, because the store did not confirm it in time. */
   onUnknown(error: unknown, isAfterStop: boolean): void {
     this.#counts[isAfterStop ? 'abandoned' : 'lost'] += 1
     this.onError(error)
   }
 
-  /** The store may have granted this many messages, and its answer came too late for a stop. */
+  /**
+   * Counts messages that the store may have claimed for this consumer, in a response that came too late for the
+   * shutdown.
+   */
   onAbandoned(count: number): void {
     this.#counts.abandoned += count
   }

@@ -1,17 +1,23 @@
-/** Recognises the calls of a step that repeat earlier ones, so that a report can count them. */
+/**
+ * Detects when a step is called again for a message or a part that it has already processed. `step/counted-call.ts`
+ * uses it, so that a report can show how much of a step's work is repeated.
+ */
 import type { Claim } from '../../contract/driver/driver.ts'
 
-/** A step recognises the repeats of at least this many of the latest messages that it has left unacked. */
+/** A step remembers at least this many of its most recent unacked messages. */
 const REMEMBERED = 10_000
 
-/** How far the deliveries of one message have come in a step: the index of the last part, or 0 for a whole message. */
+/** How far a message's deliveries have got in a step: the highest part index, or 0 for a whole message. */
 interface Visit {
   deliveryCount: number
   reached: number
   reachedBefore: number
 }
 
-/** The latest messages of a step. A redelivery alone is no repeat: the earlier delivery may have ended upstream. */
+/**
+ * The messages that a step has recently processed. `deliveryCount` alone cannot show a repeat, because the earlier
+ * delivery may have ended before it reached this step.
+ */
 export class Visits {
   #young = new Map<string, Visit>()
   #old = new Map<string, Visit>()
@@ -24,7 +30,7 @@ export class Visits {
 
   add({ id, deliveryCount }: Claim, index: number): void {
     const visit = this.#find(id) ?? { deliveryCount, reached: -1, reachedBefore: -1 }
-    // With a lower count, a new message has taken the id.
+    // A lower delivery count means that this is a new message with the same id.
     if (deliveryCount < visit.deliveryCount) visit.reached = -1
     if (deliveryCount !== visit.deliveryCount) visit.reachedBefore = visit.reached
     visit.deliveryCount = deliveryCount

@@ -1,5 +1,6 @@
 /**
- * Ranks the keys that wait in a step. A report has only the first few, so that its record stays small.
+ * Finds the keys with the most waiting messages in a step, for `Meter` and `reports/sum.ts`. A report lists only the
+ * top few, so that it stays small when stored.
  */
 import type { StepDetails } from '../../contract/monitoring/report.ts'
 import { shortened } from '../../contract/text/safe-text.ts'
@@ -7,7 +8,7 @@ import { shortened } from '../../contract/text/safe-text.ts'
 const MAX_KEYS = 5
 const MAX_KEY_LENGTH = 100
 
-/** Adds up the counts of equal keys. */
+/** Sums the counts per key, and returns the `MAX_KEYS` keys with the highest counts. */
 export function rankKeys(
   entries: readonly { readonly key: unknown; readonly count: number }[],
 ): Pick<StepDetails, 'waitingKeys'> {

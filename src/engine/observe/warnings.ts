@@ -1,5 +1,6 @@
 /**
- * Sends the warnings of one queue object: once a minute at most for each cause, so that no cause hides another.
+ * Builds the warnings of one `Queue` object from the texts in `causes/`, and passes them to `onWarning`. Each cause is
+ * throttled separately to one warning a minute, so that a frequent cause cannot hide a rare one.
  */
 
 import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.ts'
@@ -20,16 +21,16 @@ interface WarningEvent {
   readonly message: string
 }
 
-/** The event of a problem that has no event type of its own. */
+/** Creates the `backend-warning` event for a problem that has no specific event type. */
 export function eventOf([cause, facts]: Problem): WarningEvent {
   const { code, text }: Cause = CAUSES[cause]
   return { type: 'backend-warning', code, message: text(facts as never) }
 }
 
-/** When each subject has last warned. */
+/** The time of the last warning for each subject. A subject is a cause, plus the values of its `per` facts. */
 type Turns = Map<string, number>
 
-/** The turns of the causes that are `isOfStore`, for each backend and each `onWarning`. */
+/** The throttle state of causes with `isOfStore`, shared by all queues with the same backend and `onWarning`. */
 const turnsOfStores = new WeakMap<object, WeakMap<object, Turns>>()
 
 export class Warnings {
@@ -38,7 +39,7 @@ export class Warnings {
   readonly clock: Clock
   readonly onWarning: (warning: MillraceWarning) => unknown
   readonly #turns: Turns = new Map()
-  /** For each subject whose cause `sums` a fact: the sum that no warning has named yet. */
+  /** For causes with `sums`: the total per subject that has accumulated since the last warning. */
   readonly #unreported = new Map<string, number>()
   readonly #givenAdvice = new Set<string>()
 
@@ -54,18 +55,21 @@ export class Warnings {
     this.onWarning = onWarning
   }
 
-  /** Warns without telling the events of a source. A consumer calls `Reporter.warn` instead. */
+  /** Warns without emitting an event on `source.events`. A consumer calls `Reporter.warn` instead. */
   warn(...problem: Problem): void {
     this.onEvent(eventOf(problem), problem)
   }
 
-  /** Warns if the event shows a problem. A driver may have only a code and a text, and then its code counts as the cause. */
+  /**
+   * Warns if the event indicates a problem. A driver's warning may have no known cause, and is then throttled by its
+   * code.
+   */
   onEvent(event: OwnEvent, problem: Problem | undefined = problemIn(event)): void {
     if (problem) this.#onProblem(problem, event)
     else if (event.type === 'backend-warning' && this.#takeTurn(event.code)) this.#send(event, event.code, event)
   }
 
-  /** Warns whenever the last warning was. The caller limits the repeats. */
+  /** Warns immediately, bypassing the throttle. The caller must limit repeats itself. */
   warnNow(problem: Problem, event?: OwnEvent): void {
     const [cause, facts] = problem
     const { advice }: Cause = CAUSES[cause]
@@ -107,7 +111,9 @@ export class Warnings {
   }
 }
 
-/** Returns the top frames of an error that JavaScript itself throws, because its text names no place. */
+/**
+ * Returns the top stack frames of a `TypeError` or similar built-in error, whose message does not say where the bug is.
+ */
 function framesOfBug(error: unknown): string {
   try {
     if (!/^(Type|Reference|Range|Syntax)Error$/.test((error as Error).name)) return ''

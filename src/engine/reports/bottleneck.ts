@@ -1,9 +1,9 @@
 /**
- * Decides from the times of its steps what limits a pipeline.
+ * Finds a pipeline's bottleneck from how its steps spend their time. `judgement.ts` calls it for each report.
  *
- * The *load* of a step is the share of its time that it needs for itself. The slowest step has a load near 1. The steps before it are
- * held up, and those after it wait. If no step has such a load, the messages come too slowly: the queue has none, or holds them back, or
- * the lanes wait for the store.
+ * A step's *load* is the share of its time in which it works or waits for a limit. The slowest step has a load near 1:
+ * the steps before it are held up, and those after it wait for input. If no step has such a load, messages arrive too
+ * slowly: the queue is empty or holds them back, or the steps wait for the store.
  */
 import { describeName } from '../../contract/text/safe-text.ts'
 import {
@@ -24,14 +24,16 @@ import {
 
 /** Two loads that differ by no more than this count as equal. */
 const AS_BUSY = 0.02
-/** With this share for itself and for the store, a step sets the pace although its queue is empty now and then. */
+/**
+ * A step whose load plus its wait for the store reaches this share sets the pace, even if its queue is sometimes empty.
+ */
 const NEARLY_SATURATED = 0.8
 /** A source that finds nothing for less than this share of the time has a backlog. */
 const STARVED = 0.1
-/** Lanes that wait for this share of the time could do more. */
+/** A step whose lanes wait for at least this share of the time has spare capacity. */
 const IDLE = 0.1
 
-/** `busyShare` is that of the event loop. */
+/** Returns the bottleneck. `busyShare` is the utilisation of the event loop. */
 export function findBottleneck(readings: Readings, busyShare: number): Finding {
   if (busyShare >= SATURATED) return busyProcess(busyShare)
   const sources = readings.filter(isSource)
@@ -45,8 +47,8 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   )
   if (ordered) return slowOrder(ordered)
   const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
-  // A queue that always holds messages back gives them in bursts. A burst waits even for a limit that would allow more.
-  // But the cooldown of one key makes its queue look like that too, while the other keys flow.
+  // A queue that constantly holds messages back delivers them in bursts. A burst waits even at a limit that is high
+  // enough, so such limits are not suspects. The cooldown of one key looks the same, but causes no bursts.
   const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
   const hasBursts = allSources(
     ({ step, limits }) => step.limited >= SATURATED && !(isCooling && limits.includes('perKey')),
@@ -68,7 +70,9 @@ function findSaturated(readings: Readings): Reading | undefined {
   return later.findLast(({ step, fill }) => step.working * fill >= loadOf(busiest) - AS_BUSY) ?? busiest
 }
 
-/** No step is saturated. One may still set the pace, together with the store or with its neighbour. */
+/**
+ * When no step is saturated, looks for a step that still sets the pace together with the store or a neighbouring step.
+ */
 function findPacing(suspects: Readings, readings: Readings, isStarved: boolean): Finding | undefined {
   const sources = readings.filter(isSource)
   const storeShareOf = (reading: Reading): number => reading.settling + claimShareOf(reading, sources, readings)
@@ -125,7 +129,10 @@ function changeOfLimit({ limits }: Reading): Finding['change'] {
   return limits.length === 1 ? LIMITS.get(limits[0] as string)?.change : undefined
 }
 
-/** A stage and the next step take turns if each of them waits for the other. A prefetch lets work wait between them instead. */
+/**
+ * Suggests a prefetch if a stage and the next step alternate, each waiting for the other. A prefetch puts a buffer
+ * between them.
+ */
 function remedyForTurns(slowest: Reading, readings: Readings): Partial<Finding> | undefined {
   for (const stage of readings.filter(({ step }) => step.kind === 'stage' && step.working >= NOTABLE)) {
     const next = readerOf(stage, readings)
@@ -137,7 +144,10 @@ function remedyForTurns(slowest: Reading, readings: Readings): Partial<Finding> 
   return undefined
 }
 
-/** The parts of one large message can wait for lanes, while its queue has nothing to give and other workers are idle. */
+/**
+ * Finds a key whose parts wait for lanes. That can happen with one large message, while the queue is empty and other
+ * workers are idle.
+ */
 function findKeyBacklog(readings: Readings): Finding | undefined {
   const at = readings.findLast((reading) => hasKeyBacklog(reading, readings))
   const [first] = at?.waitingKeys ?? []
@@ -169,7 +179,7 @@ function starved(sources: Readings, readings: Readings): Finding {
         at,
         sentence: `The queue ${nameOf(at)} has only messages of failing or paused keys ${percent(limited)} of the time.`,
       }
-    // The answer to a claim does not tell a cooldown from the pause of a key.
+    // The store's response to a claim does not distinguish a cooldown from a paused key.
     if (!isCooling && limits.has('retryAfter')) limits.add('keyPause')
     const causes = [...limits].map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
     const sentence = `The queue ${nameOf(at)} holds its messages back ${percent(limited)} of the time, because of ${causes}.`

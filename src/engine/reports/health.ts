@@ -1,12 +1,13 @@
 /**
- * Judges how the calls of a step end. The warning of `runWorker`, the reports and the findings only word this answer.
+ * Classifies a step as healthy, partly failing, entirely failing, or in an outage. The mass-failure warning of
+ * `runWorker`, the reports and the diagnosis all use this one classification, so that they agree.
  */
 import type { StepDetails } from '../../contract/monitoring/report.ts'
 import { NOTABLE } from './readings.ts'
 
-/** Fewer failures may be chance. */
+/** The fewest failures that count as a pattern rather than chance. */
 export const FEW_FAILURES = 3
-/** A few bad messages cannot explain this many failures with hardly a success. */
+/** The number of failures, with hardly any success, that a few bad messages cannot explain. */
 const MANY_FAILURES = 10
 
 export type Health = 'healthy' | 'some-fail' | 'all-fail' | 'outage'
@@ -18,7 +19,7 @@ export type Counts = Pick<
 
 export function healthOf(step: Counts): Health {
   const { succeeded, failed, newFailures } = step
-  // Bad messages fail again for days. So only new messages show that all calls fail.
+  // Require failures of new messages, because the retries of a few bad messages keep failing for days.
   if (newFailures >= MANY_FAILURES && failed >= MANY_FAILURES * succeeded) return 'all-fail'
   if (isDownForAll(step)) return 'outage'
   return failsOften(step) || onlyFails(step) ? 'some-fail' : 'healthy'
@@ -28,12 +29,12 @@ export function failsOften({ failed, succeeded }: Counts): boolean {
   return failed >= FEW_FAILURES && failed / (failed + succeeded) >= NOTABLE
 }
 
-/** The last few calls have failed, perhaps in earlier reports, and for whatever cause. */
+/** Whether the last few calls have all failed, for any cause. Those calls may lie in earlier reports. */
 export function onlyFails({ succeeded, failedInARow }: Counts): boolean {
   return succeeded === 0 && failedInARow >= FEW_FAILURES
 }
 
-/** No call of the step has succeeded since its outage began. */
+/** Whether the step is in an outage, and none of its calls has succeeded since that began. */
 export function isDownForAll({ outage, succeeded, succeededAt = 0 }: Counts): boolean {
   return outage !== undefined && succeeded === 0 && outage.since >= succeededAt
 }

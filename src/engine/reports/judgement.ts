@@ -1,11 +1,12 @@
 /**
- * Makes a report of figures. The judgement reads only plain data, so it also works on the sum of several workers' figures.
+ * Completes a report by finding its bottleneck and its advice. It reads only plain data, so it works both for one
+ * worker (`flow-meters.ts`) and for the sum of several (`diagnosis/pipelines.ts`). The files involved, in order:
  *
  *   flow-meters.ts   reads the meter.ts of each step, which counts calls in outcomes.ts
  *   sum.ts           adds up the figures of several workers
  *   readings.ts      derives measures from the figures, such as the load
  *   bottleneck.ts    finds where the time goes
- *   troubles.ts      lets failures and refusals overrule that finding
+ *   troubles.ts      overrides that finding if failures or a `RetryAfter` are the real cause
  *   remedies.ts      turns a finding into advice, unless doubts.ts finds a figure that speaks against it
  */
 import type { FlowReport, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
@@ -13,12 +14,12 @@ import { findBottleneck } from './bottleneck.ts'
 import { advise } from './remedies.ts'
 import { findTrouble } from './troubles.ts'
 
-/** A report without its judgement. */
+/** A report's measurements, without its `bottleneck`. */
 export type Figures = Omit<FlowReport, 'bottleneck'>
 
 export function judge(figures: Figures): FlowReport {
   const { steps, details, eventLoop } = figures
-  // With a step in each group of `groupBy`, a report has thousands of steps.
+  // Group the steps by name in one pass, because with a step in each `groupBy` group, a report can have thousands.
   const byName = new Map<string, StepReport[]>()
   const readings = steps.map((step, index) => {
     const name = `${step.kind} ${step.name}`

@@ -1,6 +1,7 @@
 /**
- * Chooses the steps that the record of each queue shows. If each record held all sources, the bytes would grow with the square of the
- * width of a `merge`. So in a wide flow a queue gets only the steps that its own messages pass.
+ * Selects the steps that `report-publisher.ts` stores in each queue's report. For a `merge` of many queues, each queue
+ * gets only the steps that its own messages pass. Otherwise the total size would grow with the square of the number of
+ * queues.
  */
 import type { StepDetails, StepReport } from '../../contract/monitoring/report.ts'
 import type { Figures } from './judgement.ts'

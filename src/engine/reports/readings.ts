@@ -1,12 +1,13 @@
 /**
- * The figures of a step, and the measures that the judgement derives from them.
+ * Defines `Reading`, the figures of one step in a report, and `Finding`, a candidate bottleneck. It also has the
+ * derived measures, such as a step's load, that `bottleneck.ts`, `troubles.ts`, `doubts.ts` and `remedies.ts` share.
  */
 import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
 import { describeName, stepTitle } from '../../contract/text/safe-text.ts'
 
-/** With this load, a step cannot go much faster. */
+/** The load (see `loadOf`) at which a step cannot go much faster. */
 export const SATURATED = 0.9
-/** A share of the time, or of the calls, that a remedy should not ignore. */
+/** The smallest share of time, or of calls, that advice should take into account. */
 export const NOTABLE = 0.2
 
 export interface Reading extends StepDetails {
@@ -27,11 +28,14 @@ export interface Finding extends Pick<Bottleneck, 'kind' | 'key' | 'sentence'> {
   readonly targets?: Readings
   /** The share of its time in which a slow step waits for the store. */
   readonly storeShare?: number
-  /** Default: the text for the `change`. */
+  /** The advice to give. Default: the standard text for `change`. */
   readonly remedy?: string
 }
 
-/** The share of its time that a step needs for itself. */
+/**
+ * Returns a step's load: the share of its time in which it works or waits for a limit. Work on partly filled batches
+ * counts in proportion.
+ */
 export function loadOf({ step, fill }: Reading): number {
   return step.working * fill + step.limited
 }
@@ -48,18 +52,27 @@ export function hasLanes({ kind }: StepReport): boolean {
   return kind === 'stage' || kind === 'handler'
 }
 
-/** Under `isolateKeys`, a key waits for the calls of this step, and has held up a lane upstream for most of the time. */
+/**
+ * Whether, under `isolateKeys`, a key's messages are waiting for this step, and have blocked a slot of an upstream
+ * stage for most of the time.
+ */
 export function hasKeyBacklog({ step, waitingKeys, index }: Reading, readings: Readings): boolean {
   if (!hasLanes(step) || !waitingKeys || step.working <= step.limited + step.heldUp) return false
   return readings.slice(0, index).some(({ step: { kind, heldUp, lanes } }) => kind === 'stage' && heldUp * lanes > 0.5)
 }
 
-/** Such a limit holds messages back until others have ended. So a slow step downstream makes it look busy too. */
+/**
+ * Whether the step is a limit that holds messages back until others have finished. A slow step downstream makes such a
+ * limit look busy too.
+ */
 export function waitsForLaterSteps({ limits }: Reading): boolean {
   return limits.includes('oneAtATime') || limits.includes('bulkhead')
 }
 
-/** The step whose lanes request the messages of this one. There is none across a branch or a look-ahead. */
+/**
+ * Returns the next stage or handler, whose free slots request this step's messages. `undefined` if a branch,
+ * `oneAtATime` or `bulkhead` comes first.
+ */
 export function readerOf({ feeds, index }: Reading, readings: Readings): Reading | undefined {
   const next = feeds.length === 1 ? readings[feeds[0] as number] : undefined
   if (!next || next.index <= index || waitsForLaterSteps(next)) return undefined

@@ -1,5 +1,6 @@
 /**
- * The health and the settings of a worker, in its report. They let a diagnosis name a broken worker, and advise no setting that is in use.
+ * The health and the settings that a worker stores with its report. `report-publisher.ts` writes them, and the
+ * diagnosis reads them to identify a broken worker, and to avoid recommending a setting that is already in use.
  */
 import { FEW_FAILURES } from './health.ts'
 
@@ -7,15 +8,15 @@ export const WORKER_SETTINGS = ['isolateKeys', 'outlastOutages', 'timeoutMs'] as
 export type WorkerSetting = (typeof WORKER_SETTINGS)[number]
 
 export interface WorkerState extends WorkerHealth {
-  /** The option `consumer` of its queue. */
+  /** The worker's name: the `consumer` option of its queue. */
   readonly name: string
   readonly uses: Readonly<Record<WorkerSetting, boolean>>
 }
 
-/** Each time here is the time of a report, and not of a call. */
+/** Whether a worker's calls are failing. All times here are times of reports, not of individual calls. */
 export interface WorkerHealth {
   readonly reportedAt: number
-  /** How many new messages have failed in a row, and when the last did. */
+  /** How many new messages have failed in a row. `failedAt` is when that count last rose. */
   readonly failures: number
   readonly failedAt: number
   readonly isFailing: boolean

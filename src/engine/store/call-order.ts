@@ -1,11 +1,13 @@
 /**
- * Lets the calls that a program makes on one queue object take effect in the order in which it made them.
+ * Makes the calls on one `Queue` object take effect in the order in which the program made them, even if it does not
+ * await them. `OpenQueue` owns one `CallOrder`.
  *
- * A call starts at once, unless it or an earlier one has to wait: for the settings, for an async schema, or for a call
- * that runs alone. From their start on, `ordered-calls.ts` keeps them in order. A running consumer does not come here,
- * so nothing holds up its claims, renewals and settlements.
+ * A call starts immediately, unless it or an earlier call must wait: for the queue's settings, for an async schema, or
+ * for an exclusive call (`alone`). Once calls have started, `ordered-calls.ts` keeps them in order. A running consumer
+ * bypasses this class, so nothing delays its claims, renewals and settlements.
  *
- * A *search* for one key's messages may take seconds. `overtaking.ts` decides which later calls start meanwhile.
+ * A *search* is a call that scans for one key's messages, and may take seconds. `overtaking.ts` decides which later
+ * calls may start meanwhile.
  */
 
 import { BackendUnavailableError } from '../../contract/errors/errors.ts'
@@ -16,11 +18,11 @@ import { ANY_KEY, Overtaking, type Subject } from './overtaking.ts'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.ts'
 
 export interface Conditions {
-  /** An abort ends the wait for the settings, and the tries of a call that has started. */
+  /** Aborts the wait for the settings, and the retries of a call that has started. */
   readonly signal?: AbortSignal | undefined
   /** A promise that the call and all later changes wait for. If the promise rejects, so does the call. */
   readonly before?: Promise<unknown> | undefined
-  /** Replaces `CALL_BOUND_MS`. */
+  /** The call's timeout. Default: `CALL_BOUND_MS`. */
   readonly boundMs?: number | undefined
   /** Replaces the usual wait for the settings. */
   readonly ready?: Promise<void> | undefined
@@ -29,7 +31,8 @@ export interface Conditions {
   /** The ids and keys that the call concerns. Without them, the call concerns the whole queue. */
   readonly subjects?: readonly Subject[]
   /**
-   * Whether the call must wait for an earlier purge of another key, which may free an id or room that the call needs.
+   * Whether the call must wait for an earlier purge of another key, which may free an id or capacity that the call
+   * needs.
    */
   readonly waitsForPurge?: boolean
 }
@@ -49,7 +52,7 @@ interface QueuedCall {
   readonly waitsForPurge?: boolean
 }
 
-/** A call that has not started, that runs alone, or that searches. */
+/** An entry in the linked list of calls: a call that has not started yet, or a running exclusive call or search. */
 interface WaitingCall {
   readonly kind: QueuedCall['kind']
   isBlocked: boolean
@@ -65,11 +68,11 @@ export class CallOrder {
   readonly #queue: AnyQueue
   #first: WaitingCall | undefined
   #last: WaitingCall | undefined
-  /** How many calls wait for their `before`. */
+  /** How many calls are waiting for their `before` promise. */
   #preparing = 0
   /**
-   * While the line has searches: the last of them, and the calls that may overtake them. Those calls are in the line
-   * too.
+   * Set while any search is queued or running: the last search, and the calls that may overtake the searches. Those
+   * calls are also in the main list.
    */
   #searches: { last: WaitingCall; readonly rules: Overtaking; readonly passing: Fifo<WaitingCall> } | undefined
   #isOneAlone = false
@@ -79,28 +82,31 @@ export class CallOrder {
     this.#queue = queue
   }
 
-  /** Whether the changes wait for a store that does not answer. */
+  /** Whether write calls are waiting for a store that does not respond. */
   get isStalled(): boolean {
     return this.#orderedCalls.isStalled
   }
 
-  /** Rejects the changes that have started, and have no answer yet. */
+  /** Rejects the write calls that have started, but have no response yet. */
   giveUp(error: Error): void {
     this.#orderedCalls.giveUp(error)
   }
 
-  /** Resolves when all calls so far have started. `undefined` if they have. */
+  /** Returns a promise that resolves when all earlier calls have started, or `undefined` if they already have. */
   whenStarted(): Promise<void> | undefined {
     return this.#first ? this.#inTurn(READ, undefined, async () => {}) : undefined
   }
 
-  /** Resolves when a read or a first claim may start. `undefined` if it may now. */
+  /** Returns a promise that resolves when a read or a first claim may start, or `undefined` if it may start now. */
   whenReadable(signal: AbortSignal): Promise<void> | undefined {
     const ready = this.#queue.whenReady(signal)
     return this.#first && this.#preparing === 0 ? this.#inTurn(READ, ready, async () => {}) : ready
   }
 
-  /** Sends a call that changes the store, in its turn. Its token lets the store recognise a repeat. */
+  /**
+   * Sends a call that changes the store, after all earlier calls have started. Its request token lets the store
+   * recognise a retry.
+   */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
     const signal = conditions?.signal
     const ready = conditions?.ready ?? this.#queue.whenReady(signal)
@@ -112,7 +118,10 @@ export class CallOrder {
     })
   }
 
-  /** Sends a verb that changes nothing. It does not wait for an async schema, because that may be the caller. */
+  /**
+   * Sends a read-only call. It does not wait for an enqueue's async schema, because that schema may be the one making
+   * this call.
+   */
   read<R>(verb: Verb<R>, signal?: AbortSignal): Promise<R> {
     const ready = this.#queue.whenReady(signal)
     if (this.#first && this.#preparing === 0)
@@ -121,8 +130,8 @@ export class CallOrder {
   }
 
   /**
-   * Runs a task after all earlier changes have ended, and before any later call starts. For a task of several calls,
-   * and for a verb without a token, which the store cannot put in order.
+   * Runs a task exclusively: after all earlier write calls have finished, and before any later call starts. Use it for
+   * a task of several calls, or for a driver method without a request token, which the store cannot order.
    */
   alone<R>(task: (send: Send) => Promise<R>, subjects?: readonly Subject[]): Promise<R> {
     const run = async (boundMs: () => number | undefined) => {
@@ -132,7 +141,7 @@ export class CallOrder {
     return this.#inTurn({ kind: 'alone', subjects }, this.#queue.whenReady(), run)
   }
 
-  /** As `alone`, for a task that changes only the messages of one key. Calls for other keys continue meanwhile. */
+  /** Like `alone`, for a task that changes only the messages of one key. Calls for other keys continue meanwhile. */
   search<R>({ key, isPurge }: { key: string; isPurge: boolean }, task: (send: Send) => Promise<R>): Promise<R> {
     const ordered = this.#orderedCalls
     const run = async (boundMs: () => number | undefined) => {
@@ -148,7 +157,7 @@ export class CallOrder {
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS, signal?: AbortSignal): Promise<R> {
-    // No change may overtake the settlements that linger.
+    // First send any settlements that are waiting to be batched, so that this call does not overtake them.
     this.#queue.settlements.endLingering()
     if (this.#queue.isClosed) return Promise.reject(this.#queue.closedError())
     return this.#orderedCalls.send(verb, boundMs, signal)
@@ -183,8 +192,8 @@ export class CallOrder {
     const { kind, boundMs: fullMs = CALL_BOUND_MS } = turn
     const { clock } = this.#orderedCalls.context
     const madeAt = clock.now()
-    // In an outage the time counts from the call. Otherwise each one would add its 10 s to those of the calls before
-    // it.
+    // If an earlier call has timed out meanwhile, count the timeout from when this call was made. Otherwise, in an
+    // outage, each queued call would add its 10 s to those before it.
     const boundMs = () => (this.#orderedCalls.gaveUpAt >= madeAt ? fullMs - (clock.now() - madeAt) : turn.boundMs)
 
     const { promise, resolve, reject } = Promise.withResolvers<R>()

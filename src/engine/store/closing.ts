@@ -1,16 +1,21 @@
 /**
- * Closes queues together: those of a backend, or the groups of a topic. All consumers stop before any queue closes, because a
- * handler that may finish can use each of them.
+ * Coordinates the closing of related queues: all queues of a backend, or the groups of a topic. All their consumers
+ * stop before any queue closes, because a handler that is still finishing may use any of those queues.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import { WeakList } from './weak-list.ts'
 
-/** Other copies of Millrace call this too, so it must never change. */
+/**
+ * What this file needs from an open queue. Other copies of Millrace in the process use it too, so it must never change.
+ */
 export interface Closable {
-  /** Only for {@link consumedOn}, which does without it. */
+  /** Used only by {@link consumedOn}, which skips a queue without a name. */
   readonly name?: string
   readonly hasConsumers: boolean
-  /** Never rejects. With `staysUsable` the queue takes calls until it is closed. */
+  /**
+   * Stops the queue's consumers, and never rejects. With `staysUsable`, the queue still accepts calls until it is
+   * closed.
+   */
   stopConsumers(staysUsable: boolean, graceMs?: number): Promise<unknown>
 }
 
@@ -28,7 +33,10 @@ function siblingsOn(backend: Backend): Siblings {
   return shared[SIBLINGS].getOrInsertComputed(backend, () => ({ queues: new WeakList() }))
 }
 
-/** A queue that opens while its backend closes takes calls, and no consumers. */
+/**
+ * Registers an open queue with its backend. If the backend is already closing, the queue accepts calls, but no
+ * consumers.
+ */
 export function register(backend: Backend, queue: Closable): void {
   const { queues, stopped } = siblingsOn(backend)
   queues.add(queue)
@@ -45,7 +53,10 @@ export function stopTogether(queues: readonly Closable[], graceMs?: number): Pro
   return Promise.all(queues.map((queue) => queue.stopConsumers(mayHaveHandlers, graceMs)))
 }
 
-/** Stops them once for each backend. Once for each queue would take long with many queues. */
+/**
+ * Stops the consumers of all queues on a backend. The promise is cached, because each of possibly many queues calls
+ * this.
+ */
 export function stopConsumersOn(backend: Backend): Promise<unknown> {
   const siblings = siblingsOn(backend)
   siblings.stopped ??= stopTogether([...siblings.queues])

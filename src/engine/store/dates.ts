@@ -1,5 +1,6 @@
 /**
- * Turns the `runAt` of a caller into the times that a store gets: see `NewMessage.readyAt`.
+ * Converts the `runAt` or `delayMs` option of an enqueue into the time fields that a driver gets. `messages.ts` and
+ * `workflow/start.ts` call it. See `NewMessage.readyAt`.
  */
 import type { EnqueueOptions } from '../../contract/api/entry.ts'
 import type { NewMessage } from '../../contract/driver/driver.ts'
@@ -9,8 +10,9 @@ import type { AnyQueue } from './open-queue.ts'
 export type Times = Pick<NewMessage, 'delayMs' | 'readyAt'>
 
 /**
- * A date that has passed for this process is ready at once, also if the clock of the store is behind. But if the queue object has just
- * sent messages that wait for this date, the new one must not overtake them.
+ * Returns the time fields for a message. A `runAt` that is in the past for this process makes the message ready
+ * immediately, even if the store's clock is behind. The exception is the `runAt` of this queue's latest delayed
+ * message, which is kept so that the new message does not overtake that one.
  */
 export function timesOf(
   queue: AnyQueue,

@@ -1,8 +1,9 @@
 /**
- * Lets the error of an `await using` block come before the `ClosedError` of a worker in that block.
+ * Keeps the error of an `await using` block from being hidden by the `ClosedError` of a worker started in that block.
  *
- * The block rethrows its error only when its queues have closed. By then the worker's rejection, which the block never came to await,
- * would have ended the process, and hidden that error.
+ * The block rethrows its error only after its queues have closed. Closing rejects the worker's promise, which the block
+ * never got to await, and that unhandled rejection would end the process first. So the sink waits for `disposalsBehind`
+ * before it rejects.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import type { Clock } from '../../contract/runtime/clock.ts'
@@ -12,15 +13,18 @@ interface Disposed {
   readonly clock: Clock
 }
 
-/** The disposals of one block. */
+/** The pending disposals of one `await using` block. */
 type Block = Set<Promise<unknown>>
 
-/** The block that disposes of a queue, or that has caused an error. */
+/** Maps a queue to the block that disposes of it, and an error to the block that caused it. */
 const blocks = new WeakMap<object, Block>()
-/** A disposal that begins in the tick in which another has ended belongs to the same block. */
+/**
+ * The block whose disposal has just finished. A disposal that begins in the same tick is assumed to belong to that
+ * block.
+ */
 const justEnded = new WeakMap<Backend, Block>()
 
-/** `close` closes these queues, which share a backend. */
+/** Runs `close` as the disposal of these queues, which must share a backend. */
 export async function asDisposal(
   queues: readonly [Disposed, ...Disposed[]],
   close: () => Promise<unknown>,
@@ -42,14 +46,16 @@ export async function asDisposal(
   }
 }
 
-/** Call it with the error that ends the workers of a closing queue. */
+/** Links the error that ends a queue's workers to the block that is disposing of the queue, if there is one. */
 export function markIfDisposing<E extends object>(error: E, queue: Disposed): E {
   const block = blocks.get(queue)
   if (block) blocks.set(error, block)
   return error
 }
 
-/** Await these before you reject with the error. The set grows while the block closes further queues. */
+/**
+ * Returns the disposals to await before rejecting with `error`. The set grows while the block closes further queues.
+ */
 export function disposalsBehind(error: unknown): Iterable<Promise<unknown>> {
   return blocks.get(error as object) ?? []
 }

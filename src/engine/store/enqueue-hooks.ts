@@ -1,7 +1,8 @@
 /**
- * Passes entries through the `enqueue` functions of a queue's middleware.
+ * Runs the `enqueue` middleware of a queue, for every way of storing a message: enqueues, forwards and transactions.
  *
- * Middleware changes only headers. So each way to store encodes its payloads as it does without middleware, and adds the headers.
+ * Middleware may change only headers. So each caller encodes its payloads as it would without middleware, and then
+ * applies the resulting headers.
  */
 
 import type { Enqueued, Entry } from '../../contract/api/entry.ts'
@@ -16,10 +17,12 @@ import type { Hook, HookedQueue } from './hooks.ts'
 
 type Entries = readonly Entry<unknown>[]
 type Call = Pick<EnqueueCall, 'entries' | 'cause'>
-/** Gets the entries as they leave the last middleware. Only their headers count. Must not throw. */
+/**
+ * Stores the entries that the last middleware has passed on, using only their headers. Must not throw synchronously.
+ */
 type Store = (passed: Entries) => Promise<Enqueued[]>
 
-/** The stored form of a payload whose codec is not JSON, with its value for middleware. */
+/** An encoded payload whose codec is not JSON, together with its decoded value, which middleware sees. */
 export class Decoded extends Encoded {
   readonly value: unknown
 
@@ -52,9 +55,10 @@ class HookCall implements EnqueueCall {
 }
 
 /**
- * Calls `store` inside the middleware. Fulfils with its answer. Rejects with its error, or with that of a middleware.
+ * Runs the middleware chain, with `store` as its innermost call. Resolves to the result of `store`, or rejects with the
+ * error of `store` or of a middleware.
  *
- * `onThrow` gets an error that a middleware throws synchronously, in the same tick.
+ * `onThrow` is called immediately with any error that a middleware throws synchronously.
  */
 export async function passEnqueue(
   queue: HookedQueue,
@@ -85,10 +89,10 @@ export async function passEnqueue(
       noting(() => checkPassed(name, given, changed))
       return next(changed)
     }
-    // A middleware gets copies, so that a change in place neither reaches the caller nor escapes the check.
+    // Pass copies, so that a middleware that mutates an entry neither affects the caller nor escapes `checkPassed`.
     const own = new HookCall(queue, passed.map(copyOf), cause)
     const { inner } = await around(name, (guarded) => noting(() => hook(own, guarded)), checked, warn)
-    // Otherwise a `forward` would ack a message that is stored nowhere.
+    // Skipping `next()` must fail, or a `forward` would ack a message that was never stored.
     if (!inner) throw new MiddlewareError(`${name} ended without calling next(). To refuse messages, throw an error`)
     return inner
   }
@@ -96,8 +100,9 @@ export async function passEnqueue(
 }
 
 /**
- * For messages that a settlement will carry. Fulfils with them, and their new headers, as soon as the middleware has passed them.
- * Rejects if it refuses them. Its `next()` settles later, as `whenStored` does with the ids of the messages.
+ * Runs the middleware for messages that will be stored atomically with a settlement. Resolves to the messages with
+ * their new headers as soon as the last middleware calls `next()`, and rejects if one refuses them. Those `next()`
+ * calls settle later, when `whenStored` does.
  */
 export function passAhead(
   queue: HookedQueue,
@@ -125,7 +130,10 @@ export function passAhead(
   return promise
 }
 
-/** For a call that returns at once. Throws, and stores nothing, unless every middleware calls `next()` in this tick. */
+/**
+ * Runs the middleware for a synchronous enqueue. Throws, and stores nothing, unless every middleware calls `next()`
+ * synchronously.
+ */
 export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (passed: Entries) => Enqueued): Enqueued {
   const tooLate = () =>
     new MiddlewareError('enqueueIn() is synchronous, but an async middleware has refused the message, or has not called next() yet')
@@ -160,12 +168,15 @@ export function withHeaders(messages: readonly NewMessage[], passed: Entries): N
   })
 }
 
-/** No spread: such a copy may get a layout of its own when it is frozen or extended, and each later use of it is slow. */
+/**
+ * Returns a frozen copy of the headers. It avoids object spread, whose result can get its own hidden class in V8 when
+ * frozen, which slows every later use.
+ */
 export function frozenCopyOf(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.freeze(Object.fromEntries(Object.entries(headers)))
 }
 
-/** Copies an entry, with other headers. No spread, as in `frozenCopyOf`. */
+/** Copies an entry with other headers. It avoids object spread for the same reason as `frozenCopyOf`. */
 export function entryWith(entry: Entry<unknown>, headers: Entry<unknown>['headers']): Entry<unknown> {
   return Object.assign({}, entry, { headers })
 }

@@ -1,11 +1,11 @@
 /**
- * The middleware of one queue object, sorted by what it wraps.
+ * Groups the middleware of one `Queue` object by what it wraps, so that each caller gets only its own list:
  *
  *   enqueue-hooks.ts        passes entries through `enqueue`
  *   ../step/work-hooks.ts   runs a handler inside `work`
- *   ../async/around.ts      guards `next` for both
+ *   ../async/around.ts      checks the use of `next` for both
  *
- * A list that would be empty is absent. So a queue without middleware pays one test for `undefined`.
+ * An empty list is `undefined`, so a queue without middleware pays for only one comparison.
  */
 import { of } from 'rxjs'
 import type { Delivery } from '../../contract/api/delivery.ts'
@@ -15,34 +15,35 @@ import type { ServerAddress } from '../../contract/driver/driver.ts'
 import type { Warnings } from '../observe/warnings.ts'
 
 export interface Hook<K extends keyof Middleware> {
-  /** For error messages. */
+  /** The hook's name in error messages, such as `middleware[0].enqueue`. */
   readonly name: string
   readonly call: NonNullable<Middleware[K]>
   readonly isTrusted: boolean
 }
 
-/** A queue as its middleware knows it. */
+/** The fields of a queue that middleware needs. */
 export interface HookedQueue {
   readonly name: string
   readonly isEphemeral: boolean
   readonly hooks: Hooks
 }
 
-/** The key under which a middleware of Millrace itself has a `Watcher`. */
+/** The property under which Millrace's own middleware can provide a `Watcher`. */
 export const WATCHER = Symbol('millrace.watcher')
 
 /**
- * The functions of Millrace's own middleware. They call `next` once, and end as it does, so they run without guards. Guards take
- * a dozen promises, and each costs microseconds while an `AsyncLocalStorage` is in use.
+ * The hook functions of Millrace's own middleware. They call `next` exactly once and pass its result on, so they skip
+ * the checks of `around`. Those checks need a dozen promises, and each promise costs microseconds while an
+ * `AsyncLocalStorage` is in use.
  */
 export const TRUSTED = new WeakSet<object>()
 
-/** Sees the events that no function of a middleware can wrap. Its methods must not throw. */
+/** Lets Millrace's own middleware observe events that a middleware function cannot wrap. Its methods must not throw. */
 export interface Watcher {
-  /** User code gets a message: a handler, a loop, a subscriber, or the caller of `receive`. */
+  /** Called when a handler, a loop, a subscriber or the caller of `receive` gets a message. */
   onDelivered(delivery: Delivery<unknown>): void
   onFailed(delivery: Delivery<unknown>, error: unknown): void
-  /** A consumer adds lanes to a queue. A negative number removes them. */
+  /** Called when a consumer adds concurrency slots to a queue, or removes them if `change` is negative. */
   onLanes(queue: HookedQueue, change: number): void
 }
 
@@ -52,7 +53,7 @@ export class Hooks {
   readonly work: readonly Hook<'work'>[] | undefined
   readonly stageWork: readonly Hook<'work'>[] | undefined
   readonly watchers: readonly Watcher[] | undefined
-  /** Takes the errors that no caller can get any more. */
+  /** Warns of a middleware error that comes too late to reach any caller. */
   readonly warn: (error: unknown) => void
 
   constructor(
@@ -70,7 +71,7 @@ export class Hooks {
   }
 }
 
-/** Counts the lanes of a queue until `ended` settles. */
+/** Reports a consumer's concurrency, and each change of it, to the queue's watchers until `ended` settles. */
 export function reportLanes(queue: HookedQueue, lanes: Concurrency, ended: Promise<unknown>): void {
   for (const watcher of queue.hooks.watchers ?? []) {
     let reported = 0

@@ -1,22 +1,24 @@
 /**
- * Keeps the store calls that change a queue in their order, although any try may fail.
+ * Keeps the write calls (*changes*) of one queue in order at the store, even if some requests fail and are retried.
+ * `call-order.ts` hands each change to this class once it may start.
  *
  *     flowing ──a try fails or stays silent──▶ stalled ──the first change is answered──▶ flowing
  *
- * While the changes flow, each is sent at once. Its token names the change before it, so that the store does not let it
- * overtake one that was lost. While they are stalled, only the first is tried. After its answer all others are sent again.
+ * While flowing, each change is sent immediately. Its token names the previous change, so that the store does not let
+ * it overtake a lost one. While stalled, only the first change is retried. Once that is answered, all others are sent
+ * again.
  */
 import { waitAtMost } from '../../contract/runtime/clock.ts'
 import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.ts'
 
-/** The changes that have not ended, as a list that is linked in both directions. */
+/** The pending changes of one queue, as a doubly linked list. */
 export class OrderedCalls {
   readonly context: CallContext
   last: OrderedCall<unknown> | undefined
   isStalled = false
-  /** Rises whenever a try fails or stays silent. */
+  /** Incremented whenever a request fails or gets no response in time. */
   stalls = 0
-  /** When a change has last run out of time. An answer takes that back. */
+  /** When a change last timed out. Reset when the store answers any change. */
   gaveUpAt = Number.NEGATIVE_INFINITY
   #hasLongWaits = false
 
@@ -33,14 +35,14 @@ export class OrderedCalls {
     return change.answer
   }
 
-  /** Rejects all changes. Begins with the last, because the end of the first would send the next. */
+  /** Rejects all pending changes. Starts with the last, because rejecting the first would send the next one. */
   giveUp(error: Error): void {
     while (this.last) this.last.giveUp(error)
   }
 
   /**
-   * Fulfils when `last` and the changes before it have ended. An enqueue may wait for an hour, but the caller must not.
-   * So behind such an enqueue, this rejects if the changes are stalled after `boundMs`.
+   * Resolves when `last` and all earlier changes have finished. An enqueue with `waitForStoreMs` may wait much longer
+   * than this caller may. Behind such an enqueue, this rejects if the changes are still stalled after `boundMs`.
    */
   async whenEnded(boundMs = CALL_BOUND_MS, last = this.last): Promise<void> {
     const { clock, hints } = this.context
@@ -57,7 +59,10 @@ export class OrderedCalls {
   }
 }
 
-/** Waits for a change and for all changes before it. Only a change that gives up can end before those. */
+/**
+ * Waits for a change and all earlier ones. It checks each, because a change that gives up can finish before its
+ * predecessors.
+ */
 async function untilEnded(last: OrderedCall<unknown> | undefined): Promise<void> {
   for (let change = last; change; change = change.before) await change.answer.catch(() => {})
 }
@@ -67,7 +72,7 @@ class OrderedCall<T> extends StoreCall<T> {
   readonly #orderedCalls: OrderedCalls
   #before: OrderedCall<unknown> | undefined
   #behind: OrderedCall<unknown> | undefined
-  /** The last try named a change before it, and may have failed only for that reason. */
+  /** Whether the last request named a previous change, and so may have failed only because that change was missing. */
   #wasBehind = false
   #isSuspended = false
 
@@ -120,7 +125,7 @@ class OrderedCall<T> extends StoreCall<T> {
     const orderedCalls = this.#orderedCalls
     const before = this.#before
     const behind = this.#behind
-    // An error that the caller keeps may keep this call alive. The link would keep all later calls alive too.
+    // Unlink this call. An error that the caller keeps may keep it alive, and through the link all later calls too.
     this.#behind = undefined
     if (before) before.#behind = behind
     if (behind) behind.#before = before

@@ -1,33 +1,34 @@
 /**
- * Decides which calls may overtake the search for one key's messages.
+ * Decides which calls may overtake a slow *search*: a call that scans for one key's messages. `call-order.ts` uses it.
  *
- * Say `purge({ key: 'a' })` searches a long queue for seconds. An enqueue for key `b` need not wait. A batch for `a` and `b` must wait, or
- * the purge would delete a part of it. From then on, later calls for `b` wait too, so that key `b` keeps its order.
+ * For example, `purge({ key: 'a' })` scans a long queue for seconds. An enqueue for key `b` need not wait. A batch for
+ * `a` and `b` must wait, or the purge would delete part of it. From then on, later calls for `b` wait too, so that key
+ * `b` keeps its order.
  */
 
-/** The messages that a call concerns. Those without a key count as one more key. */
+/** The key and the id that a call affects. All messages without a key are treated as one key. */
 export interface Subject {
   readonly key?: string | typeof ANY_KEY | undefined
   readonly id?: string | undefined
 }
 
-/** A call for this key waits for each search, but holds up no call for another key. */
+/** A pseudo-key for calls that must wait for every search, but that block no later call for a specific key. */
 export const ANY_KEY = Symbol('any key')
 
-/** Lasts while a search waits or runs. */
+/** The keys and ids whose calls must wait. An instance exists only while a search is queued or running. */
 export class Overtaking {
   readonly #heldKeys = new Set<Subject['key']>([ANY_KEY])
   readonly #heldIds = new Set<string | undefined>()
   #holdsAll = false
   hasPurge = false
 
-  /** A call without `subjects` changes the whole queue. */
+  /** Whether a call may overtake the searches. A call without `subjects` affects the whole queue, and never may. */
   allows(subjects: readonly Subject[] | undefined, waitsForPurge = false): boolean {
     if (!subjects || this.#holdsAll || (waitsForPurge && this.hasPurge)) return false
     return !subjects.some(({ key, id }) => this.#heldKeys.has(key) || this.#heldIds.has(id))
   }
 
-  /** Notes a call that waits. */
+  /** Records a call that must wait, so that later calls for its keys and ids wait too. */
   hold(subjects: readonly Subject[] | undefined): void {
     this.#holdsAll ||= !subjects
     for (const { key, id } of subjects ?? []) {

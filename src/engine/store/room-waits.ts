@@ -1,8 +1,10 @@
 /**
- * Orders the enqueues of one queue object that wait for room.
+ * Keeps the enqueues of one `Queue` object in order while they wait for capacity in a full queue (the `waitForRoom`
+ * option).
  *
- * The calls of one key run one at a time, because a later call could find the room that an earlier one has just missed. A full key
- * blocks no other. While the whole queue is full, the keys take turns too, so one call polls however many wait.
+ * Enqueues with the same key run one at a time, because a later one could otherwise take the capacity that an earlier
+ * one has just missed. A full key does not block other keys. While the whole queue is full, all enqueues wait in one
+ * line, so that only one of them polls the store.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 import { cancelled, onAbort } from '../async/signals.ts'
@@ -14,19 +16,28 @@ type Key = string | undefined | typeof WHOLE_QUEUE
 
 export class RoomWaits {
   readonly clock: Clock
-  /** When a call has last found no room. */
+  /** When an enqueue was last rejected because the queue or its key was full. */
   fullAt = Number.NEGATIVE_INFINITY
-  /** The calls of each key, the running one first. Each is a function that starts the call if its turn has come. */
+  /**
+   * The pending enqueues of each key, with the running one first. Each entry is a function that starts its enqueue if
+   * it is first in line.
+   */
   readonly #calls = new Map<Key, Set<() => void>>()
   readonly #closed = new AbortController()
-  /** Until then new calls take their turn before they try. Otherwise they would take all room from the waiting ones. */
+  /**
+   * Until this time, new enqueues join the line without trying first. Otherwise they would take all free capacity from
+   * the waiting ones.
+   */
   #fullUntil = Number.NEGATIVE_INFINITY
 
   constructor(clock: Clock) {
     this.clock = clock
   }
 
-  /** Repeats `send` until it finds room. `send` must reject once the signal has aborted, or the queue is closed. */
+  /**
+   * Retries `send` until the queue has capacity. `send` must reject once the signal has aborted, or the queue is
+   * closed.
+   */
   store<R>(keys: readonly Key[], signal: AbortSignal | undefined, send: () => Promise<R>): Promise<R> {
     const waitForKeys = (): Promise<R> =>
       retryWhileFull(
@@ -40,7 +51,7 @@ export class RoomWaits {
     this.#closed.abort()
   }
 
-  /** Waits out the bounds of the whole queue. Rejects if a key is full. */
+  /** Retries `send` while the whole queue is full. Rejects if only the message's key is full. */
   async #waitForQueue<R>(signal: AbortSignal | undefined, send: () => Promise<R>): Promise<R> {
     try {
       if (this.clock.now() >= this.#fullUntil) return await send()
@@ -61,7 +72,7 @@ export class RoomWaits {
     return pause(this.clock, ms, signal, this.#closed.signal)
   }
 
-  /** Runs a task when the earlier tasks of all its keys have ended, and in this tick if there are none. */
+  /** Runs a task after the earlier tasks of all its keys have finished, or synchronously if there are none. */
   async #inTurn<R>(keys: readonly Key[], signal: AbortSignal | undefined, task: () => Promise<R>): Promise<R> {
     const turn = Promise.withResolvers<void>()
     const isFirst = (): boolean => keys.every((key) => this.#firstOf(key) === call)

@@ -1,7 +1,8 @@
 /**
- * Repeats a call that a full queue has refused: the option `waitForRoom`.
+ * Retries an enqueue that a full queue has rejected, for the `waitForRoom` option and for `toQueue`.
  *
- * No store sends a hint when it has room again, so the call polls. It holds nothing in the store meanwhile.
+ * No store sends a notification when capacity frees up, so this polls with a growing delay. It reserves nothing in the
+ * store meanwhile.
  */
 
 import type { NewMessage } from '../../contract/driver/driver.ts'
@@ -13,7 +14,10 @@ import { onAbort } from '../async/signals.ts'
 const FIRST_PAUSE_MS = 5
 export const LONGEST_PAUSE_MS = 500
 
-/** Marks a refusal that an empty queue would give too. The queue may be one of another copy of Millrace. */
+/**
+ * Marks a `QueueFullError` that even an empty queue would give. It is a global symbol, because the error may come from
+ * another copy of Millrace.
+ */
 const PERMANENT = Symbol.for('millrace.permanentRefusal')
 
 /** Calls `store` until the queue accepts it. `onFull` pauses between two tries, or throws to give up. */
@@ -35,7 +39,10 @@ export function isTransientRefusal(error: unknown): error is QueueFullError {
   return error instanceof QueueFullError && !(PERMANENT in error)
 }
 
-/** Throws the error of a call with these messages. If they alone exceed the bound, no caller waits for room. */
+/**
+ * Rethrows the error of an enqueue. If `messages` alone exceed the queue's limit, first marks the error as permanent,
+ * so that nobody retries it.
+ */
 export function rethrowRefusal(error: unknown, messages: readonly NewMessage[]): never {
   if (!isTransientRefusal(error)) throw error
   const counted = messages.filter(({ key }) => error.key === undefined || key === error.key)

@@ -1,6 +1,8 @@
 /**
- * A task that runs once for all its callers. When the last caller has gone the task aborts, because in an outage its repeats would
- * keep the process alive. After an abort or a failure, the next caller starts it anew.
+ * Runs an async task once, and shares its promise among all callers. `OpenQueue` uses it to load the queue's settings.
+ *
+ * The task is aborted once the signals of all callers have aborted, because during an outage its retries would keep the
+ * process alive. After an abort or a failure, the next caller starts it again.
  */
 import { onAbort } from '../async/signals.ts'
 
@@ -18,12 +20,12 @@ export class SharedTask {
     this.task = task
   }
 
-  /** Starts the task for callers that may come later. Settles as the task does. */
+  /** Starts the task without counting as a caller, and returns its promise. */
   start(): Promise<void> {
     return this.#currentRun().done
   }
 
-  /** Settles as the task does. The caller counts until its signal aborts. */
+  /** Starts the task if necessary, and returns its promise. The caller keeps the task running until `signal` aborts. */
   join(signal?: AbortSignal): Promise<void> {
     const run = this.#currentRun()
     run.callers += 1

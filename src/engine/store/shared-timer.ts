@@ -1,8 +1,9 @@
 /**
- * One timer for all store calls of a queue that wait for their first answer.
+ * One timeout timer for all `StoreCall`s of a queue that are waiting for their first response.
  *
- * Nearly every call is answered long before it is due, and a native timer costs more than a call to the memory backend. So
- * the timer is set only for calls that outlast their tick. When it fires, they get timers of their own.
+ * Nearly every call is answered long before its timeout, and a native timer costs more than a call to the memory
+ * backend. So the timer is set only for calls that outlast their tick. When it fires, the remaining calls get their own
+ * timers.
  */
 
 import { inBackground } from '../../contract/runtime/background.ts'
@@ -12,11 +13,11 @@ import type { StoreCall } from './store-call.ts'
 type Timed = Pick<StoreCall<unknown>, 'dueAt' | 'timerIndex' | 'onDue' | 'setOwnTimer'>
 
 export class SharedTimer {
-  /** No set, because one that is emptied again and again builds a new table each time. */
+  /** The pending calls. It is an array, because a `Set` that is repeatedly emptied allocates a new table each time. */
   readonly #calls: Timed[] = []
   readonly #clock: Clock
   readonly #alarm: Alarm
-  /** The earliest instant among the calls of this tick. `undefined` before the first of them. */
+  /** The earliest `dueAt` of the calls added in this tick. `undefined` until one is added. */
   #dueAt: number | undefined
 
   constructor(clock: Clock) {
@@ -31,7 +32,10 @@ export class SharedTimer {
     if (before === undefined) this.#clock.afterMicrotasks(this.#setAlarm)
   }
 
-  /** After an answer the next call is likely, so the timer only rests. */
+  /**
+   * Removes a call. If it was the last and was answered, the native timer is kept for reuse, because another call is
+   * likely.
+   */
   delete(call: Timed, isAnswered = false): void {
     if (call.timerIndex === -1) return
     const last = this.#calls.pop() as Timed
@@ -43,7 +47,7 @@ export class SharedTimer {
     else this.#alarm.stop()
   }
 
-  /** Frees the timer that has rested since the last answer. */
+  /** Stops the native timer that `delete` has kept for reuse. */
   close(): void {
     if (this.#calls.length === 0) this.#alarm.stop()
   }

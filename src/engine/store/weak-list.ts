@@ -1,4 +1,7 @@
-/** A set that can be listed, and that keeps none of its members from being collected. */
+/**
+ * A set of weak references that, unlike `WeakSet`, can be iterated. It lets a backend or a topic list its open queues
+ * without keeping them from being garbage-collected.
+ */
 export class WeakList<T extends object> implements Iterable<T> {
   readonly #references = new Set<WeakRef<T>>()
   readonly #registry = new FinalizationRegistry<WeakRef<T>>((reference) => this.#references.delete(reference))

@@ -1,16 +1,24 @@
+/** The type of an entry in the table of warning causes (`index.ts`), and the facts that many entries share. */
+
 import type { WarningCode } from '../../../contract/monitoring/warning-codes.ts'
 
 export interface Cause {
   readonly code: WarningCode
-  /** Names facts with few values, such as an operator. The warning for one value does not hide the warning for another. */
+  /**
+   * Throttles the warning separately for each value of these facts, such as for each operator. They must have few
+   * values.
+   */
   readonly per?: string | readonly string[]
-  /** Names a fact that counts something. A warning gives its sum over all events since the last warning. */
+  /** The name of a numeric fact that is summed while the warning is throttled. The next warning reports the total. */
   readonly sums?: string
-  /** The problem meets all queues of a backend at once. So the queue objects that share an `onWarning` warn of it together. */
+  /** The problem affects all queues of a backend at once, so queues with the same `onWarning` share one throttle. */
   readonly isOfStore?: true
-  /** Says what has happened, and what to do. */
+  /** Builds the message, which says what has happened, what it costs, and what to do. */
   readonly text: (facts: never) => string
-  /** Sentences of general advice. A queue object appends each sentence only to the first warning that has it. */
+  /**
+   * Sentences of general advice. Each `Queue` object appends a given sentence only once, to the first warning that has
+   * it.
+   */
   readonly advice?: (facts: never) => readonly string[]
 }
 

@@ -1,8 +1,10 @@
 /**
- * The table of all causes of warnings. Code elsewhere only detects a cause, and calls `reporter.warn(cause, facts)`.
+ * The table of all warning causes, with their codes and texts. Other code only detects a problem, and calls
+ * `reporter.warn(cause, facts)`.
  *
- * Programs filter by a code, so a code cannot be split. A cause tells the warnings of one code apart, and its name is public:
- * `ignoreWarnings` takes `'CODE:cause'`. If a code has several causes, each needs a comment, which the reference shows.
+ * Programs filter warnings by code, so an existing code must not be split into several. Causes distinguish the warnings
+ * of one code, and their names are public: `ignoreWarnings` accepts `'CODE:cause'`. If a code has several causes, each
+ * needs a doc comment, from which the reference page is generated.
  */
 import { FAILURES } from './failures.ts'
 import { HANDLERS } from './handlers.ts'

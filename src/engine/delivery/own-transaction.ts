@@ -49,7 +49,7 @@ export function ackIn(held: StoreClaim, connection: object, value: unknown): Set
   const result = value === undefined ? undefined : encodeResultBy(queue, value)
   if (result instanceof Promise) {
     result.catch(() => {})
-    throw new InvalidOptionError('QueueOptions.resultCodec', queue.codecOfResults, 'a codec that encodes at once')
+    throw new InvalidOptionError('QueueOptions.resultCodec', queue.codecOfResults, 'a codec that encodes synchronously')
   }
   const verbs = verbsOf(queue.driver, queue.backend.name, connection)
   const command = forClaim({ kind: 'ack', ...(result && { result }) }, claim)
@@ -127,11 +127,11 @@ export function notAtOnce({
   readonly schema?: unknown
   readonly codec?: unknown
 }): InvalidOptionError {
-  if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes at once')
+  if (!schema) return new InvalidOptionError('QueueOptions.codec', codec, 'a codec that encodes synchronously')
   return new InvalidOptionError(
     'QueueOptions.schema',
     schema,
-    `a schema that validates at once${codec ? ', as must the codec' : ''}`,
+    `a schema that validates synchronously${codec ? ', with a synchronous codec' : ''}`,
   )
 }
 

@@ -113,7 +113,7 @@ it('an enqueue checks the schema, and refuses one that validates asynchronously'
   const strict = opened({ schema: schema(() => ({ issues: [{ message: 'no' }] }) as never) })
   expect(() => strict.enqueueIn(db, 'x')).toThrow(SchemaError)
   const late = opened({ schema: schema((value) => Promise.resolve({ value }) as never) })
-  expect(() => late.enqueueIn(db, 'x')).toThrow(/validates at once/)
+  expect(() => late.enqueueIn(db, 'x')).toThrow(/validates synchronously/)
 })
 
 it('only a connection to the same file is accepted', async () => {

@@ -82,14 +82,14 @@ export const HANDLERS = {
       'larger pool or a longer leaseMs.',
   },
   /**
-   * The grace period of a shutdown has expired while a handler was still working on a message that was already acked,
-   * for example under `autoAck`. The unfinished work does not run again.
+   * After a shutdown or an unsubscribe, the grace period has expired while a handler was still working on a message
+   * that was already acked, for example under `autoAck`. The unfinished work does not run again.
    */
   'acked-work-cut': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} is acked, but a shutdown has aborted its handler before it finished. The ` +
-      'unfinished work will not run again. Raise graceMs, or ack only after the work is done.',
+      `message ${describeName(id)} is acked, but a shutdown or an unsubscribe has aborted its handler before it ` +
+      'finished. The unfinished work will not run again. Raise graceMs, or ack only after the work is done.',
   },
   /**
    * A shutdown or an unsubscribe has dropped messages that were already acked, for example under `autoAck`, but were

@@ -109,8 +109,8 @@ export const PIPELINES = {
     code: 'MILLRACE_PREFETCH_OFF',
     per: 'why',
     text: ({ why }: { why: PrefetchObstacle }) =>
-      `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}. It claims a message only when a ` +
-      'concurrency slot is free. To silence this warning, remove the prefetch option.',
+      `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}. So it claims no messages in advance. To ` +
+      'silence this warning, remove the prefetch option.',
   },
   /**
    * A sink has shut down without waiting for the running messages of a source, because `share` or a custom Observable

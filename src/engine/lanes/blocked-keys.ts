@@ -1,22 +1,30 @@
 /**
- * While one key fills a step, looks for a message of another key that suffers from that. Such a message waits upstream in this process,
- * is ready in its store, or arrives late. A broker cannot list its messages, so those show only when they arrive.
+ * Checks whether a key that fills a step is actually delaying other keys. `KeyWatch` warns only if it is, because a
+ * single tenant may use all lanes harmlessly.
+ *
+ * The evidence is a message of another key that waits upstream in this process, is ready in its store, or arrives late.
+ * A broker cannot list its messages, so there a delay shows only when a message arrives.
  */
 import { isBroker } from '../../contract/driver/features.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
 import type { Scope } from '../source/scope.ts'
 import type { AnyQueue } from '../store/open-queue.ts'
 
-/** A shorter delay of the other keys is not worth a warning. */
+/** Other keys must be delayed for at least this long before a warning is given. */
 const HARMFUL_MS = 3_000
-/** While a step stands still, no message of a broker arrives. After so long, a source with a function for the key warns without one. */
+/**
+ * While a step is stuck, no message arrives from a broker, so there can be no evidence. After this long, a broker
+ * source with a `key` function warns without evidence.
+ */
 const BLIND_MS = 15_000
-/** How often a lone tenant with slow calls causes a look into its store. */
+/** How often the store is checked for other keys while a single key with slow calls fills the step. */
 const LOOK_EVERY_MS = 5_000
 const PAGE = 20
-/** A listing has the payloads, so the search through a backlog needs an end. */
+/**
+ * The most pages that a search through the backlog reads. It needs a limit, because each page contains the payloads.
+ */
 const MAX_PAGES = 50
-/** A `merge` may have hundreds of queues. */
+/** The most queues to check. A `merge` may have hundreds. */
 const MAX_QUEUES = 8
 
 export class BlockedKeys {
@@ -24,19 +32,22 @@ export class BlockedKeys {
   readonly scope: Scope
   readonly onBlocked: (verb?: 'may wait') => void
   readonly key: string | undefined
-  /** Since when no new message of another key has arrived. Keys that alternate can look like one key in all samples. */
+  /**
+   * When the last new message of another key arrived. Samples alone are not enough, because keys that alternate can
+   * look like a single key in all of them.
+   */
   #since: number
   readonly #ending = new AbortController()
   #sampled: ReadonlySet<HeldClaim> = new Set()
-  /** A call of the key has lasted from one sample to the next. */
+  /** `true` if a call of the key has lasted from one sample to the next. */
   #isSlow = false
-  /** The last sample has shown no free place and no new call. */
+  /** `true` if the last sample showed a full step in which no new call had begun. */
   #standsStill = false
-  /** When a sample last showed a free place or a new call. */
+  /** When a sample last showed free capacity or a new call. */
   #movedAt: number
   #looksAt: number
   #foundAt: number | undefined
-  /** The backlog has no other key up to this position. The next search starts here. */
+  /** The position in the backlog up to which no other key was found. The next search continues from there. */
   #searched: { readonly after: string; readonly pages: number } | undefined
 
   /** `first` is a claim of the key that fills the step. */
@@ -62,14 +73,19 @@ export class BlockedKeys {
     if (isBlind && !isStopping && this.#now - this.#movedAt >= BLIND_MS) this.onBlocked('may wait')
   }
 
-  /** Compares two times of the store, because its clock may differ from ours. So the message has waited for at least `waitedMs`. */
+  /**
+   * Reports a block if an arriving message of another key has waited for too long. The estimate only subtracts store
+   * timestamps from each other, because the store's clock may differ from this process's. It is a lower bound.
+   */
   onArrival({ claim, queue, parent }: HeldClaim): void {
     if (claim.key === this.key || claim.deliveryCount > 1 || parent || queue !== this.first.queue) return
-    // Where keys take turns, an old message has waited for a delay, a limit or its own key's backlog.
+    // With `perKey`, the store serves keys round-robin. An old message has then waited for a delay, a limit or its own
+    // key's backlog, and not for this key.
     if (queue.settings?.perKey && !isBroker(queue)) return
     const waitedMs = this.#now - this.#since - Math.max(0, claim.enqueuedAt - this.first.claim.enqueuedAt)
     this.#since = this.#now
-    // Some brokers give no times. A message that comes right after a standstill has probably waited for its end.
+    // Some brokers give no timestamps. Then assume that a message that arrives right after a standstill has waited for
+    // it.
     if ((Number.isNaN(waitedMs) ? this.#now - this.#movedAt : waitedMs) >= HARMFUL_MS) this.onBlocked()
   }
 
@@ -87,7 +103,7 @@ export class BlockedKeys {
     const queues = [...new Set([this.first.queue, ...sources.map(({ queue }) => queue)])].slice(0, MAX_QUEUES)
     const isFound =
       sources.some(({ workload }) => workload.claims.some((held) => this.#waitsUpstream(held))) ||
-      // A store that cannot answer has its own warning.
+      // Ignore store errors here, because an unreachable store causes its own warning.
       (await Promise.all(queues.map((queue) => this.#hasOtherKeys(queue).catch(() => false)))).includes(true)
     this.#looksAt = this.#now + (isFound ? 0 : LOOK_EVERY_MS)
     this.#foundAt = isFound ? (this.#foundAt ?? this.#now) : undefined
@@ -114,7 +130,10 @@ export class BlockedKeys {
     return next !== undefined && limited === 0 && queue === this.first.queue && this.#searchBacklog(next)
   }
 
-  /** Without turns, other keys wait after the whole backlog. The search begins only at a standstill, because then they cannot arrive. */
+  /**
+   * Searches the ready messages for another key. Without `perKey`, other keys may wait behind the whole backlog. The
+   * search starts only when the step is stuck, because until then those messages could still arrive by themselves.
+   */
   async #searchBacklog(secondPage: string): Promise<boolean> {
     const { signal } = this.#ending
     if (this.#standsStill) this.#searched ??= { after: secondPage, pages: 1 }
@@ -128,7 +147,9 @@ export class BlockedKeys {
     return false
   }
 
-  /** If so, the store counts the key's own ready messages as limited. */
+  /**
+   * Whether the key has reached its own concurrency limit. The store then counts the key's ready messages as `limited`.
+   */
   #isAtItsLimit(queue: AnyQueue): boolean {
     const messages = new Set([...this.#sampled].filter((held) => held.queue === queue).map(({ claim }) => claim))
     const limit = [...messages].at(-1)?.keyConcurrency ?? queue.settings?.perKey?.concurrency

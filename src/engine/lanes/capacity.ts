@@ -1,8 +1,9 @@
 /**
- * Counts the values that a dispatcher has requested and holds. The capacity is the number of lanes plus the prefetch.
+ * Counts the values that a `Dispatcher` has requested or holds, and keeps them within its capacity: the number of lanes
+ * (concurrency slots) plus the prefetch.
  *
- * The capacity can shrink while a call of `next()` waits, and the dispatcher cannot take that call back. So this class is also a
- * throttle: the consumers ask it before each claim, and claim nothing for the surplus calls.
+ * The capacity can shrink while calls of `next()` are pending, and those calls cannot be withdrawn. So this class is
+ * also a throttle: consumers consult it before each claim, and claim nothing for the surplus calls.
  */
 
 import { BehaviorSubject } from 'rxjs'
@@ -15,8 +16,9 @@ import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../source/t
 import type { Prefetch } from './prefetch.ts'
 
 /**
- * Whether a batch with this member lets the next one fill while the lanes are busy. Otherwise a stage or a `rateLimit` before it would
- * stand still. With `autoAck`, a crash would lose the members that wait.
+ * Whether the next batch may fill while all lanes are busy, judging by this member of a batch. That keeps an upstream
+ * stage or `rateLimit` from standing idle. It is not allowed under `autoAck`, where a crash would lose the waiting
+ * members.
  */
 export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
   return held.stagesPassed > 0 || (passage.charges !== undefined && !held.options.autoAck)
@@ -27,14 +29,16 @@ export class Capacity implements ClaimThrottle {
   readonly onSuspect: (granted: readonly HeldClaim[]) => void
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
-  /** The values are batches. The next ones fill while the lanes are busy, and `batch` bounds them. */
+  /**
+   * `true` if the values are batches that may fill while all lanes are busy. `batch` then limits the claims instead.
+   */
   letsBatchesFill = false
-  /** Tells a `batch` before the lanes that one of them has become free. */
+  /** Notifies an upstream `batch` that a lane has become free. */
   #onFreeLane: (() => void) | undefined
   #requested = 0
   #occupied = 0
   readonly #blocked = new BlockedClaimants()
-  /** The consumers that ask this throttle. Each consumer has its own reporter, which stands for it here. */
+  /** The consumers that consult this throttle, each identified by its own `Reporter`. */
   readonly #consumers = new WeakSet<Reporter>()
 
   constructor(prefetch: Prefetch, onSuspect: (granted: readonly HeldClaim[]) => void) {
@@ -56,7 +60,10 @@ export class Capacity implements ClaimThrottle {
     return this.#requested + this.#occupied === 0
   }
 
-  /** With zero lanes, one call of `next()` stays open all the same. Otherwise the dispatcher would miss the end of the source. */
+  /**
+   * Whether the dispatcher should call `next()`. Even with zero lanes it keeps one call pending, to notice when the
+   * source ends.
+   */
   get needsRequest(): boolean {
     return this.#requested < this.free || this.isIdle
   }
@@ -92,8 +99,8 @@ export class Capacity implements ClaimThrottle {
   }
 
   /**
-   * Whether the consumer of a message asks this throttle. A consumer before a `share` does not, and would claim a released message
-   * again at once.
+   * Whether this throttle controls the consumer of a message. It does not control a consumer upstream of a `share()`,
+   * which would claim a released message again at once.
    */
   throttles({ reporter }: HeldClaim): boolean {
     return this.#consumers.has(reporter)
@@ -104,7 +111,10 @@ export class Capacity implements ClaimThrottle {
     if (!this.#blocked.isEmpty && (this.free > 0 || this.#isOpen)) this.#blocked.resume()
   }
 
-  /** If only half of the open calls of `next()` fit, admits half of the `wanted` messages. One call may stand for a whole batch. */
+  /**
+   * Admits the fraction of `wanted` for which there is capacity: if only half of the pending `next()` calls fit, half
+   * of the messages. It uses a fraction because one call may stand for a whole batch.
+   */
   admit(claimant: Claimant, wanted: number): number {
     const { free } = this
     const share = free <= 0 ? 0 : Math.ceil((wanted * free) / Math.max(free, this.#requested))

@@ -1,9 +1,16 @@
-/** Finds a hoard among the messages that wait in an operator. `observe/hoard.ts` says what a hoard is. */
+/**
+ * Detects a "hoard": a backlog that waits inside one operator of this worker, where no other worker can claim it.
+ * Operators with a buffer register such a detector with their meter, so that reports can name the problem. See
+ * `observe/hoard.ts`.
+ */
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { type Hoarder, MIN_HOARD, MIN_HOARD_MS } from '../observe/hoard.ts'
 import type { BufferedValue } from './waiting-room.ts'
 
-/** The oldest wait of `room` comes first. `remedyFor` returns `undefined` if the claims skip the backlog already. */
+/**
+ * Returns a detector for a buffer whose oldest entry comes first. `remedyFor` returns the advice for the user, or
+ * `undefined` if the claims already skip that backlog.
+ */
 export function hoarderOf(
   room: { readonly waits: readonly BufferedValue<unknown>[] },
   waitsFor: string,
@@ -13,7 +20,7 @@ export function hoarderOf(
     const { waits } = room
     const [oldest] = waits
     if (!oldest?.claims[0] || now - oldest.since < MIN_HOARD_MS) return undefined
-    // The parts of one message share its `claim`.
+    // Count messages, not parts: the parts of one message share its `claim`.
     const count = new Set(waits.flatMap(({ claims }) => claims.map(({ claim }) => claim))).size
     const remedy = remedyFor(oldest.claims[0])
     return count >= MIN_HOARD && remedy ? { count, waitsFor, remedy } : undefined

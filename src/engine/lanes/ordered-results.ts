@@ -5,10 +5,13 @@ export interface ResultBuffer<O> {
   isOver: boolean
 }
 
-/** Emits results in the order in which their handlers began. */
+/**
+ * Implements the option `ordered` of a handler: buffers the results of concurrent calls, and emits them in the order in
+ * which the calls began. `Lanes` calls `begin`, `add` and `end` for each call.
+ */
 export class OrderedResults<O> {
   readonly emit: (result: O) => void
-  /** The first one emits its results at once. */
+  /** One buffer for each unfinished call, oldest first. The oldest call emits its results without buffering them. */
   readonly #buffers: ResultBuffer<O>[] = []
 
   constructor(emit: (result: O) => void) {

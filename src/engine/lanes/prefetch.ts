@@ -1,8 +1,9 @@
 /**
- * Decides how many messages may wait for a lane, and which.
+ * Decides how many claimed messages a `Dispatcher` may buffer under the option `prefetch`, and which ones.
  *
- * After a crash, the store counts an attempt for each claim, because it cannot know which handlers have begun. So a message waits
- * only if it has lost no lease yet, and has attempts to spare. Any other message is claimed for a free lane, as without `prefetch`.
+ * After a crash, the store counts an attempt for every claimed message, because it cannot know which handlers had
+ * started. So a message is prefetched only if it has never lost a lease, and has attempts to spare. Any other message
+ * is claimed only for a free lane, as without `prefetch`.
  */
 import { integer } from '../../contract/validation/check-options.ts'
 import { retriesOfClaim } from '../claim/attempts.ts'
@@ -16,7 +17,10 @@ export class Prefetch {
   /** A `merge` reserves lanes for one of its sources. That turns the prefetch off, because a waiting message would take a reserved lane. */
   hasReserve = false
   #max: number
-  /** Begins at 0, because the settings of the queue may forbid a prefetch, and only the first claim shows them. */
+  /**
+   * The current size of the prefetch. It starts at 0, because the queue's settings may forbid a prefetch, and they are
+   * known only after the first claim.
+   */
   #size = 0
   #wasSuspended = false
 
@@ -29,7 +33,10 @@ export class Prefetch {
     return this.#size
   }
 
-  /** Returns whether the messages of a value may wait. If not, suspends the prefetch, so that they are next claimed for a lane. */
+  /**
+   * Returns whether the messages of a value may be prefetched. If not, suspends the prefetch, so that they are next
+   * claimed only for a free lane.
+   */
   allow(claims: readonly HeldClaim[]): boolean {
     for (const held of claims) if (this.#max > 0) this.#checkSettings(held)
     if (this.#max > 0 && claims.every(canAffordCrash)) return true
@@ -43,8 +50,8 @@ export class Prefetch {
   }
 
   /**
-   * After a suspension the size grows by one for each message. Otherwise each message that may not wait would make the dispatcher
-   * claim and release a whole prefetch.
+   * Raises the size to its maximum, or by only one after a suspension. Otherwise each message that may not be
+   * prefetched would make the dispatcher claim and release a whole buffer.
    */
   grow(): void {
     this.#size = this.#wasSuspended ? Math.min(this.#size + 1, this.#max) : this.#max
@@ -59,8 +66,8 @@ export class Prefetch {
 }
 
 /**
- * A waiting message loses an attempt when another handler crashes the worker. After `LOST_LEASES` crashes the message runs alone, so
- * it needs at least so many spare attempts.
+ * Whether a message can safely wait in a buffer. A waiting message loses an attempt whenever another handler crashes
+ * the worker. Only after `LOST_LEASES` crashes does it run alone, so it needs at least that many spare attempts.
  */
 export function canAffordCrash(held: HeldClaim): boolean {
   const { lostLeases, attempt } = held.claim

@@ -1,3 +1,8 @@
+/**
+ * Asks the store whether buffered messages may still start. A `WaitingRoom` uses it for messages that have waited for a
+ * while, because their queue or key may have been paused since the claim, or the queue's limits may have changed.
+ */
+
 import { lacksVerb } from '../../contract/driver/whole-driver.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
 import type { AnyQueue } from '../store/open-queue.ts'
@@ -6,21 +11,24 @@ import type { AnyQueue } from '../store/open-queue.ts'
 export const RECHECK_MS = 1_000
 
 export class Recheck {
-  /** For each queue, the limits under which its messages have begun to wait. */
+  /** For each queue, the limits that applied when its messages began to wait, or at the last check. */
   readonly #limits = new WeakMap<AnyQueue, string>()
 
   onWait({ queue }: HeldClaim): void {
     if (!this.#limits.has(queue)) this.#limits.set(queue, limitsOf(queue))
   }
 
-  /** Ends early when all claims are over, for example after a stop. */
+  /**
+   * Returns the claims that must be released instead of started. Returns early if all claims end, for example at a
+   * shutdown.
+   */
   async findRefused(waiting: readonly HeldClaim[]): Promise<ReadonlySet<HeldClaim>> {
     const claims = [...waiting]
     const over = new AbortController()
     void abortWhenOver(claims, over)
     const refused = [...new Set(claims.map(({ queue }) => queue))].map((queue) => {
       const ofQueue = claims.filter((held) => held.queue === queue)
-      // A store that cannot answer would grant no message either.
+      // If the store fails, refuse all its messages, because it would not grant a new claim either.
       return this.#findRefusedBy(queue, ofQueue, over.signal).catch(() => ofQueue)
     })
     return new Set((await Promise.all(refused).finally(() => claims.splice(0))).flat())
@@ -42,7 +50,10 @@ export class Recheck {
   }
 }
 
-/** Awaits one claim at a time, until the caller empties the list. Otherwise each waiting claim would gain a listener each second. */
+/**
+ * Aborts `over` when all claims have ended. It awaits one claim at a time, and stops when the caller empties the list.
+ * Awaiting all at once would add a listener to every buffered claim each second.
+ */
 async function abortWhenOver(claims: readonly HeldClaim[], over: AbortController): Promise<void> {
   for (const held of claims) await held.whenOver()
   over.abort()

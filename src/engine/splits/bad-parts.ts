@@ -1,16 +1,17 @@
 /**
- * Counts the parts of one message that were set aside, and keeps their ids. A resumable split stores both in its cursor.
+ * Counts the parts of one message that `setAside` has moved to another queue, and keeps their ids. A resumable split
+ * stores both in its cursor.
  *
- * An id depends on the index of its part. When the source has changed, a bad item runs again under another index. That item then takes its
- * former id, so that the other queue recognises the repeat.
+ * A part's id depends on its index. If the split's input has changed, a bad item may run again under another index.
+ * That item then reuses its former id, so that the other queue recognises it as a duplicate.
  */
 import type { StoredSplit } from '../store/stored-cursor.ts'
 
 type Stored = Pick<StoredSplit, 'setAside' | 'setAsideIds' | 'formerIds' | 'forgiven'>
-/** `item` is a fingerprint without the index. */
+/** One set-aside part. `item` is a hash of the item's content, without its index. */
 type Entry = readonly [index: number, id: string, item?: number]
 
-/** Each renewal sends the whole cursor, and each id adds 70 bytes to it. */
+/** The most ids that the cursor stores. Each lease renewal sends the whole cursor, and each id adds 70 bytes to it. */
 const MAX_STORED_IDS = 1_000
 
 export class BadParts {
@@ -18,7 +19,7 @@ export class BadParts {
   /** How many parts were bad when the message last became a dead letter for `setAside.max`. */
   #forgiven: number
   #entries: Entry[]
-  /** The items that were set aside, and have not failed again since their parts were forgotten. */
+  /** The ids and hashes of items that were set aside before `forgetFrom`, and have not been set aside again since. */
   #former: (readonly [id: string, item: number])[]
 
   constructor({ setAside = 0, setAsideIds = [], formerIds = [], forgiven = 0 }: Stored = {}) {
@@ -37,7 +38,7 @@ export class BadParts {
     return this.#count - this.#forgiven
   }
 
-  /** In the order of the split. */
+  /** The ids of the set-aside parts, ordered by index. */
   get ids(): string[] {
     return this.#sorted().map(([, id]) => id)
   }
@@ -47,18 +48,21 @@ export class BadParts {
     this.#entries.push([index, id, item])
   }
 
-  /** Gives each id out once, so that two equal items keep two ids. */
+  /**
+   * Returns the id under which this item was set aside before. Each id is returned only once, so two equal items keep
+   * two ids.
+   */
   takeFormerId(item: number): string | undefined {
     const at = this.#former.findIndex(([, other]) => other === item)
     return at < 0 ? undefined : this.#former.splice(at, 1)[0]?.[0]
   }
 
-  /** Lets a requeued dead letter set more parts aside, instead of dying at its next bad part. */
+  /** Resets the count for `setAside.max`, so that a requeued dead letter does not fail again at its next bad part. */
   forgive(): void {
     this.#forgiven = this.#count
   }
 
-  /** The parts from this index on run again. */
+  /** Forgets the set-aside parts from this index on, because they will run again. */
   forgetFrom(first: number): void {
     const kept = this.#entries.filter(([index]) => index < first)
     this.#count = Math.min(first, this.#count - (this.#entries.length - kept.length))

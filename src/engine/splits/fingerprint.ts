@@ -1,11 +1,14 @@
 /**
- * A hash of an item and its index, by which a later delivery recognises the item. It guards against accidents, and not against attacks.
+ * Computes fingerprints: hashes of an item and its index, by which a later delivery of a resumable split recognises the
+ * item. They guard against accidental changes, not against attacks.
  *
- * The hash walks the value, because JSON would take longer than the rest of a part, and would give each `Map` the same text.
+ * The hash walks the value itself, because `JSON.stringify` would take longer than all other work on a part, and would
+ * give every `Map` the same text.
  *
- * Stored cursors and the ids of set-aside parts depend on the formula, so a formula must never change. Formula 1 is that of version 0.8.0.
- * Formula 2 gives the same hash for most items. But it also reads private fields and errors. And it hashes a large value inside an item on
- * its own, so that the items that share the value can share its hash.
+ * Stored cursors and the ids of set-aside parts depend on the formula, so an existing formula must never change.
+ * Formula 1 comes from version 0.8.0. Formula 2 gives the same hash for most items, but also reads private fields and
+ * errors. It also hashes large values inside an item separately, so that their hash can be cached when several items
+ * share them.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
@@ -20,7 +23,10 @@ const MAX_SMALL_SIZE = 4_096
 const KINDS = { text: -1, number: -2, other: -3, bytes: -4, list: -5, fields: -6, end: -7, large: -8 }
 const bitsOfNumber = new DataView(new ArrayBuffer(8))
 
-/** By formula 1. Throws a `PipelineError` for an item whose content cannot be read. Otherwise a changed item would count as finished. */
+/**
+ * Returns the fingerprint by formula 1. Throws a `PipelineError` if the item's content cannot be read, because a
+ * changed item would otherwise count as finished.
+ */
 export function fingerprintOf(index: number, item: unknown): number {
   return new Hash(undefined).add(index, 0).add(item, 0).digest()
 }
@@ -40,7 +46,10 @@ export class Fingerprints {
   }
 }
 
-/** The hashes of the large values that a delivery has met. A `WeakMap` cannot hold texts, so only the last text is kept. */
+/**
+ * Caches the hashes of large values during one delivery. A `WeakMap` cannot have strings as keys, so only the last
+ * string is cached.
+ */
 class LargeValues {
   readonly #ofObjects = new WeakMap<object, number>()
   #text = ''
@@ -61,7 +70,7 @@ class LargeValues {
   }
 }
 
-/** Subtracts the size of a value from `room`. It stops reading below 0. */
+/** Returns `room` minus the size of the value. Stops reading once the result is negative. */
 function roomAfter(value: unknown, room: number, depth: number): number {
   if (typeof value === 'string') return room - value.length - 1
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return room - 1
@@ -81,7 +90,7 @@ class Hash {
   #low = 1
   #high = 2
 
-  /** Only formula 2 has `large`. */
+  /** `large` is the cache of large values for formula 2, and `undefined` for formula 1. */
   constructor(large: LargeValues | undefined) {
     this.large = large
   }
@@ -163,13 +172,19 @@ class Hash {
   }
 }
 
-/** The value is an instance of a class, and has only private fields. A plain object of any realm has at most one prototype. */
+/**
+ * Whether the value is a class instance without enumerable fields. Plain objects of any realm are recognised by having
+ * at most one prototype.
+ */
 function hidesContent(value: object): boolean {
   const prototype = Object.getPrototypeOf(value)
   return prototype !== null && Object.getPrototypeOf(prototype) !== null && Object.keys(value).length === 0
 }
 
-/** An `Error` or a `RegExp` shows its content as a text. Most other classes give only `[object Name]`. */
+/**
+ * Whether `String(value)` shows the content, as for an `Error` or a `RegExp`. Most other classes give only
+ * `[object Name]`.
+ */
 function hasOwnText(value: object): boolean {
   return typeof value.toString === 'function' && !String(value).startsWith('[object ')
 }

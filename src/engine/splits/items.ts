@@ -1,22 +1,27 @@
 /**
- * Checks what the function of a split has returned, and reads it in a way that can be ended at any time.
+ * Validates what the function of a split has returned, and wraps it in one interface for arrays, iterators and streams.
+ * `Splitter` reads the items through that interface, and can close it at any time.
  */
 import { isPromise } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
 
 export type Items<R> = Iterable<R> | AsyncIterable<R>
 
-/** An iterator of either kind. */
+/** A synchronous or asynchronous iterator over the items of a split. */
 export interface ItemReader {
   readonly isAsync: boolean
   next(): IteratorResult<unknown> | PromiseLike<IteratorResult<unknown>>
-  /** Frees a file or a socket, also while `next` waits. A generator ends only at its next `yield`. `undefined` for an array. */
+  /**
+   * Frees the underlying file or socket, even while `next` is pending. A generator stops only at its next `yield`.
+   * `undefined` for an array.
+   */
   readonly close: (() => unknown) | undefined
 }
 
 export function readerOf(returned: unknown, operator: string | undefined): ItemReader {
   const items = checked(returned, operator)
-  // The iterator of a Web Stream or a Node stream closes only after the item that it waits for.
+  // Close streams directly. The iterator of a Web Stream or a Node stream would close only after its pending item has
+  // arrived.
   if (items instanceof ReadableStream) {
     const reader = items.getReader()
     const next = async (): Promise<IteratorResult<unknown>> => {
@@ -35,13 +40,17 @@ export function readerOf(returned: unknown, operator: string | undefined): ItemR
     }
     return { isAsync: true, next: () => iterator.next(), close }
   }
-  // A promise may reject before its turn, or never get one. Without a handler that would end the process.
+  // A promise among the items may reject before it is awaited, or never be awaited. That unhandled rejection would
+  // crash the process.
   if (Array.isArray(items) || items instanceof Set) for (const item of items) if (isPromise(item)) item.catch(() => {})
   const iterator = items[Symbol.iterator]()
   return { isAsync: false, next: () => iterator.next(), close: iterator.return?.bind(iterator) }
 }
 
-/** A string and a `Buffer` can be iterated too, but their characters and bytes are not what a user means. */
+/**
+ * Throws unless `items` is an iterable object. Strings and `Buffer`s are rejected too, because a user does not want a
+ * part for each character or byte.
+ */
 function checked(items: unknown, operator: string | undefined): Items<unknown> {
   const refuse = (found: string): never => {
     throw new PipelineError(`the function of ${operator}() must return an iterable, but has returned ${found}`)

@@ -1,12 +1,15 @@
 /**
- * Finds the entry of a cursor that belongs to a split. A deploy may have added, dropped or moved splits since that entry was stored.
+ * Finds a resumable split's own entry in a message's cursor, which can hold the progress of several splits. A deploy
+ * may have added, removed or moved splits since the entry was stored.
  *
- * A `name` settles the question. But one message can pass several `mapParts` with the same name, as when none has the option. So such
- * an entry also lists the hashes of the code of all its namesakes, and its own position in that list:
+ * A unique `name` identifies a split. But a message can pass several `mapParts` with the same name, for example if none
+ * has the option. So an entry also lists the code hashes of all splits with that name, and its own position in that
+ * list:
  *
  *     { "name": "mapParts", "among": [81, 52], "at": 0 }
  *
- * Code changes with each correction, so one new hash casts no doubt. Several do, and so does a list of another length.
+ * Any bug fix changes a hash, so the position is still trusted if one hash differs. If several differ, or the list has
+ * another length, only an identical hash counts.
  */
 import type { AnyDelivery } from '../delivery/delivery.ts'
 import type { SplitCode } from '../source/scope.ts'
@@ -21,7 +24,10 @@ export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later:
   return { name, among: [...earlier, code, ...namesakes], at: earlier.length }
 }
 
-/** Returns `undefined` in doubt, so that the parts run again. Warns if only a `name` could have removed a doubt. */
+/**
+ * Returns the stored progress of this split, or `undefined` if there is none or it is ambiguous, so that the parts run
+ * again. Warns if a unique `name` would have resolved the ambiguity.
+ */
 export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | undefined {
   const entries = whole.root.lease.cursor.unresumed.filter(({ name }) => name === owner.name)
   const found = entries.find((entry) => isOwn(entry, owner, entries.length))
@@ -31,19 +37,22 @@ export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | un
   return found
 }
 
-/** The splits upstream have taken their entries, so `count` entries are left for this split and the later ones. */
+/**
+ * Whether an entry belongs to this split. Upstream splits have already taken their entries, so `count` entries are left
+ * for this split and the later ones.
+ */
 function isOwn(entry: StoredSplit, owner: Owner, count: number): boolean {
   const { among: now, at = 0 } = owner
   const { among: before } = entry
   if (!now) return true
-  // Version 0.8.0 has stored no list.
+  // Entries from version 0.8.0 have no list of hashes.
   if (!before) return count <= now.length - at
   const changed = before.filter((code, index) => code !== now[index])
   const isInPlace = before.length === now.length && changed.length <= 1 && !changed.some((code) => now.includes(code))
   return isInPlace ? entry.at === at : hasSameCode(entry, owner)
 }
 
-/** A hash identifies a split only if no namesake has it too. */
+/** Whether both have the same code hash. A hash counts only if no other split of the same name has it too. */
 function hasSameCode(one: Owner, other: Owner): boolean {
   return codeOf(one) === codeOf(other) && !hasTwin(one) && !hasTwin(other)
 }

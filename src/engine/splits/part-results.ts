@@ -1,7 +1,9 @@
 /**
- * The results of the parts of one claim, if a requester or the option `storeResult` wants them.
+ * Collects the results of a message's parts, so that `Parts` can ack the message with them. Results are collected only
+ * if a requester or the option `storeResult` wants them.
  *
- * They are weighed as they come. Once they exceed what a store takes, they are dropped, so that they cannot fill the memory.
+ * Their size is added up as they arrive. Once it exceeds what the store accepts, they are dropped, so that they cannot
+ * fill the memory.
  */
 
 import type { Claim } from '../../contract/driver/driver.ts'
@@ -35,7 +37,7 @@ export class PartResults {
     else this.#byIndex[index] = result
   }
 
-  /** Acks the whole claim, which had `count` parts. */
+  /** Acks the message, with one result for each of its `count` parts if any results were collected. */
   ack(count: number): Promise<unknown> {
     const { whole } = this
     if (this.#areTooLarge && !whole.parent)

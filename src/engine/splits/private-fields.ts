@@ -1,10 +1,14 @@
 /**
- * Reads the private fields of a row through their getters. Without them, the rows of such a class would all look alike.
+ * Reads the `#private` fields of a split's item through their getters. Fingerprints and set-aside items need them,
+ * because all instances of such a class would otherwise look alike.
  */
 import { isDate } from 'node:util/types'
 import { PRIVATE_ACCESS } from '../step/payloads/fields.ts'
 
-/** Leaves out objects other than dates and bytes, because they could lead back to the instance. */
+/**
+ * Returns the values of the getters that read `#private` fields. Objects other than dates and bytes are omitted,
+ * because they could refer back to the instance.
+ */
 export function privateFieldsOf(instance: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {}
   for (const name of privateGettersOf(Object.getPrototypeOf(instance))) {
@@ -13,7 +17,7 @@ export function privateFieldsOf(instance: object): Record<string, unknown> {
       if (typeof value !== 'object' || isDate(value) || ArrayBuffer.isView(value)) fields[name] = value
       else if (value instanceof Promise) value.catch(() => {})
     } catch {
-      // The getter of a bad row may refuse its field. The steps downstream will report that.
+      // The getter of an invalid row may throw. Ignore that here, because the downstream steps will report it.
     }
   }
   return fields

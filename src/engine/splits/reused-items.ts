@@ -1,18 +1,23 @@
 /**
- * Notices a split that fills one object again and again, as in `yield chunk; chunk.length = 0`. The parts in flight would lose their rows.
+ * Detects a split that reuses one object for several items, as in `yield chunk; chunk.length = 0`. Parts that are still
+ * in flight would lose their rows.
  *
- * From then on each part gets a copy. Other splits pay for no copies, and keep the identity of their items.
+ * Once that is detected, `split.ts` restarts the message, and gives each part a copy. Other splits pay for no copies,
+ * and their items keep their identity.
  */
 import { hasSameFields, isPlain } from '../step/payloads/fields.ts'
 
 /** Watches the items of one call of a split. */
 export class ReusedItems {
   #last: unknown
-  /** Only the first object is copied, and an object that has come twice. */
+  /**
+   * A copy of the last item. To save work, only the first object is copied, and any object that is yielded twice in a
+   * row.
+   */
   #copyOfLast: unknown
   #hasSeenObject = false
 
-  /** Returns true if the item is the one before it, and its content has changed. */
+  /** Returns `true` if the item is the same object as the previous item, but with different content. */
   isRefilled(item: unknown): boolean {
     if (typeof item !== 'object' || item === null) return false
     const isSame = hasSameMemory(item, this.#last)

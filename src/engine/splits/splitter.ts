@@ -1,5 +1,6 @@
 /**
- * Reads the items of one call of a split's function, as fast as the downstream operators take the parts.
+ * Iterates over the items that a split's function has returned, for `split.ts`. It reads only as fast as the downstream
+ * operators take the parts, and closes the iterator when no more parts are wanted.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 import { isThenable } from '../async/thenable.ts'
@@ -11,24 +12,33 @@ import type { TimeLimit } from '../step/time-limit.ts'
 import type { ItemReader } from './items.ts'
 import type { Parts } from './parts.ts'
 
-/** Parts that never wait would keep the renewal of their lease from leaving the process. */
+/**
+ * The splitter yields to the event loop after this long. Otherwise parts that never wait for I/O would keep lease
+ * renewals from being sent.
+ */
 const MAX_BUSY_MS = 5
 
 interface Outlet {
   readonly timer: LaneTimer | undefined
   readonly splitTurns: SplitTurns
-  /** Returns a promise if the splitter must wait for room. */
+  /** Emits an item as a part. Returns a promise if the splitter must wait until downstream takes it. */
   put(item: unknown): Promise<void> | undefined
 }
 
-/** The time limit runs only while the splitter waits for an item. */
+/**
+ * Reads the items of one call. The call's timeout runs only while the splitter waits for an item, and restarts for each
+ * item.
+ */
 export class Splitter {
   readonly items: ItemReader
   readonly parts: Parts
   readonly outlet: Outlet
   readonly limit: TimeLimit | undefined
   #isIdle = false
-  /** Stays true if the iterator throws. Such an iterator has closed itself. */
+  /**
+   * `true` while `next()` is pending. It stays `true` if the iterator throws, which means that the iterator has closed
+   * itself.
+   */
   #isReading = false
   #closing: Promise<unknown> | undefined
   #yieldedAt: number
@@ -54,7 +64,7 @@ export class Splitter {
     try {
       if (await this.#passAll()) return
     } catch (error) {
-      // A stream that is closed while it waits rejects.
+      // Ignore the error if the iterator was closed on purpose, because a stream rejects its pending read then.
       if (this.#closing === undefined) {
         if (!this.#isReading) await this.#close().catch(() => {})
         throw error
@@ -74,7 +84,10 @@ export class Splitter {
     return !this.parts.isDecided && !this.limit?.error
   }
 
-  /** Fulfils with true after the last item. It awaits only what it must, because a promise costs as much as a part. */
+  /**
+   * Emits all items. Fulfils with `true` after the last one, and `false` if it stops early. It avoids needless
+   * `await`s, because a promise costs as much as a whole part.
+   */
   async #passAll(): Promise<boolean> {
     while (this.#isWanted) {
       this.outlet.timer?.enter('working')
@@ -103,7 +116,10 @@ export class Splitter {
     return Promise.resolve(promise).finally(() => limit.pause())
   }
 
-  /** A wait for room is no work. Otherwise it would hide a part that user code has dropped, and count as a hang. */
+  /**
+   * Waits for downstream without counting as running work. Otherwise this wait would look like a hang, and would hide
+   * the stall of a part that user code has dropped.
+   */
   async #idle(waiting: Promise<void>): Promise<void> {
     this.#isIdle = true
     this.parts.splitting.endWork()
@@ -118,14 +134,20 @@ export class Splitter {
     this.#isIdle = false
   }
 
-  /** A stop must wait for the `finally` of a generator. So the work resumes in the tick of the abort. */
+  /**
+   * Closes the iterator after an abort. The splitter counts as running again in the same tick, so that a shutdown waits
+   * for a generator's `finally` block.
+   */
   #interrupt(): void {
     this.#resumeWork()
-    // `run` awaits the same promise.
+    // The error is not lost, because `run` awaits the same promise.
     this.#close().catch(() => {})
   }
 
-  /** A generator runs its `finally` only if it has begun, and only then does the iterator of a stream listen for its errors. */
+  /**
+   * Starts an iterator that is about to be closed unread. A generator runs its `finally` only if it has started, and a
+   * stream's iterator listens for errors only then.
+   */
   #open(): void {
     if (this.items.close) new Promise((resolve) => resolve(this.items.next())).catch(() => {})
   }

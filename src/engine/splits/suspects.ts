@@ -1,23 +1,27 @@
 /**
- * Tells a bad part from an outage, when the user has not said which errors mean a bad part.
+ * Distinguishes a bad part from an outage, for `setAside` without a `when` function.
  *
- * A failed call is *overtaken* when a call that began later has succeeded in the same step. That shows that the step's service was up.
- * On the last attempt of a message, a failed part becomes a *suspect*, and the split goes on:
+ * A failed call is *overtaken* when a later call of the same step succeeds, which shows that the step's service was up.
+ * On the last attempt of a message, a failed part becomes a *suspect*, and the split continues:
  *
  *     fails ──▶ waits ──is overtaken──▶ runs again ──succeeds──▶ done
  *                 ▲                         │
  *                 └───────────fails─────────┴──fails for the fifth time──▶ bad
  *
- * When no other part is left, the suspects run again without that wait, but only if each of them was overtaken once.
+ * When no other part is left, the suspects run again without waiting, but only if each of them has been overtaken at
+ * least once.
  *
- * In an outage no call overtakes the suspects, so their message fails. A resumable split may have finished all later parts in earlier
- * attempts, so its cursor keeps the indexes of the overtaken ones.
+ * In an outage, no call overtakes the suspects, so their message fails. A resumable split may have finished all later
+ * parts in earlier attempts, so its cursor stores the indexes of the overtaken parts.
  */
 import type { PartCall, PartFailure } from '../claim/part-claim.ts'
 
-/** If a service fails one call in ten at random, one good part in 100,000 fails so often. */
+/**
+ * A part is bad after this many failures. If a service fails one call in ten at random, only one good part in 100,000
+ * fails that often.
+ */
 const MAX_FAILURES = 5
-/** Bounds the calls that an outage costs. */
+/** The most suspects that may wait to be overtaken. This limits how many calls are wasted during an outage. */
 const MAX_WAITING = 100
 
 export class Suspects {
@@ -38,12 +42,12 @@ export class Suspects {
     return [...this.#overtaken.keys()]
   }
 
-  /** The first failure that may be an outage. */
+  /** The first waiting failure whose part was never overtaken, so that an outage may be its cause. */
   get unproven(): PartFailure | undefined {
     return [...this.#waiting.values()].find(({ part }) => !this.#overtaken.has(part.index))
   }
 
-  /** `'failed'`: the message must fail, as it would without `setAside`. */
+  /** Classifies a failed part. `'failed'` means that the message must fail, as it would without `setAside`. */
   judge(failure: PartFailure): 'bad' | 'suspect' | 'failed' {
     const { part, call, isLastAttempt, isSingledOut } = failure
     // The other parts have finished while this one waited, so none is left that could overtake it.
@@ -60,7 +64,7 @@ export class Suspects {
     for (const failure of this.#waiting.values()) if (this.#isOvertaken(failure.call)) this.#onOvertaken(failure)
   }
 
-  /** Call it when no other part is left. */
+  /** Runs the waiting suspects again, if each was overtaken before. Call it when no other part is left. */
   runLastOnes(): void {
     if (!this.unproven) for (const failure of this.#waiting.values()) this.#onOvertaken(failure)
   }

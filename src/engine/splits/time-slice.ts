@@ -18,9 +18,12 @@ const TIME_SLICE_MS = 5_000
 /** Each delivery repeats the set-up of its split, such as a download. So a time slice lasts at least this many times as long as that set-up. */
 const SET_UP_FACTOR = 10
 
-/** Whether a release in the middle of the split would repeat no earlier step, and could not lose the message. Call it before the split begins. */
+/**
+ * Whether the message can be released in mid-split without repeating an earlier step, and without a risk of being
+ * dropped. Call it before the split begins.
+ */
 export function mayReleaseEarly(whole: AnyDelivery): boolean {
-  // A released message is the oldest one, so a full queue would drop it first.
+  // Under `dropOldest`, a full queue would drop the released message first, because it is the oldest.
   return isFreeToRelease(whole) && whole.held.queue.settings?.limits.whenFull !== 'dropOldest'
 }
 
@@ -97,7 +100,10 @@ export class TimeSlice {
     this.#parts.finishOpenParts()
   }
 
-  /** Whether a free slot could get a message. The backlog of a key that already has a slot could not take another one. */
+  /**
+   * Whether the store has a ready message that could use this slot. The backlog of keys that already have a slot does
+   * not count.
+   */
   #hasOtherKeys({ paused, ready, limited, largestKeys = [] }: QueueStats): boolean {
     const atWork = largestKeys.filter(({ key }) => this.#gate.wouldHold(key))
     const ownBacklog = atWork.reduce((sum, backlog) => sum + backlog.ready, 0)

@@ -1,5 +1,6 @@
 /**
- * Runs a user's `cleanUp`. Its failure changes nothing about the message, whose work has ended.
+ * Runs the user's `cleanUp` function of a stage or a split. An error from it is only reported. It does not fail the
+ * message, whose work has already ended.
  */
 
 import { HandlerTimeoutError } from '../../contract/errors/errors.ts'
@@ -10,9 +11,11 @@ import { Listener } from '../claim/listener.ts'
 import { allOf, hasPromises } from '../step/results.ts'
 
 /**
- * Never rejects. A stop waits for the clean-up as for a handler of `held`. After `timeoutMs` and the grace, the worker warns.
+ * Runs `cleanUp`, and never rejects. A shutdown waits for it as for a handler of `held`.
  *
- * A split must still `'wait'` then. Otherwise its clean-up could delete the files of the next attempt.
+ * `whenLate` says what happens after `timeoutMs` plus the grace period. `'give-up'` reports a timeout and returns.
+ * `'wait'` warns and keeps waiting. A split must wait, because its clean-up could otherwise delete the files of the
+ * next attempt.
  */
 export async function runCleanUp(
   held: HeldClaim,
@@ -41,7 +44,10 @@ export async function runCleanUp(
   held.endWork()
 }
 
-/** `files.map(remove)` returns an array of promises. Without a handler, one that rejects would end the process. */
+/**
+ * Calls `cleanUp`, and also awaits a returned array of promises, such as `files.map(remove)`. An unhandled rejection
+ * among them would crash the process.
+ */
 async function callAndAwait(cleanUp: () => unknown): Promise<void> {
   const result = await isolate(cleanUp)
   if (hasPromises(result)) await allOf(result)

@@ -1,6 +1,7 @@
 /**
- * The calls of a `filter`, or of a `mapPayload` without options. They take the path of all calls, `engine/step/work.ts`. But they have no
- * lanes, may be sync, and leave an ordinary failure to the policies downstream.
+ * Runs the function of a `filter`, or of a `mapPayload` without options. These calls go through `Calls`
+ * (`engine/step/work.ts`) like all others. But they have no lanes (concurrency slots) of their own, may be synchronous,
+ * and pass an ordinary failure downstream for the failure policies to handle.
  */
 
 import { isolate } from '../../contract/runtime/background.ts'
@@ -30,10 +31,10 @@ export type Apply<T, R, A> = (
   answer: A,
 ) => DeliveryHandle<R> | undefined | Promise<undefined>
 
-/** `undefined`: the delivery has ended. */
+/** The changed delivery, or `undefined` if the delivery has ended and nothing is emitted. */
 type Changed<R> = Called<DeliveryHandle<R>>
 
-/** One subscription of the operator. */
+/** The state of one subscription to a `filter` or a `mapPayload` without options. */
 export class LoneStep<T, R, A> extends Step<string> {
   readonly compute: Compute<T, A>
   readonly apply: Apply<T, R, A>
@@ -47,7 +48,7 @@ export class LoneStep<T, R, A> extends Step<string> {
     { buffersResults }: { readonly buffersResults: boolean },
   ) {
     const { wantsOrder, step } = scope.demand
-    // A delivery that waits here keeps a lane of the next step waiting.
+    // Use the next step's number of lanes, because each delivery that waits here keeps one of those lanes waiting.
     const site = { lanes: () => (step ? lanesOf(step) : 1), isInBranch: scope.inlet !== undefined }
     const stage = wantsOrder ? ({ order: 'ordered' } as const) : undefined
     const cooldowns = stage && buffersResults ? new OrderedCooldowns() : new StepCooldowns(stage)
@@ -80,7 +81,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
   declare readonly step: LoneStep<T, R, A>
 
   constructor(step: LoneStep<T, R, A>, delivery: DeliveryHandle<T>, index: number) {
-    // The copy is too costly for each call, so only an `outlastOutages` downstream is worth it.
+    // Adding the downstream policies means copying the delivery. That is too costly for every call, so do it only for a
+    // downstream `outlastOutages`.
     const { policiesBehind } = step
     super(
       [policiesBehind.outages && !delivery.policies.outages ? withPolicies(delivery, policiesBehind) : delivery],
@@ -118,7 +120,7 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     try {
       const answer = isolate(() => step.compute(delivery, this.index))
       if (!isThenable(answer)) return this.#onAnswer(answer)
-      // A sync call asks no service, so the observers would learn nothing from it.
+      // Only async calls are observed. A synchronous call uses no service, so it says nothing about a service's health.
       this.watch.observe(members)
       const call = new CallWithoutLane(held)
       const applied = Promise.resolve(answer).then((value) => {
@@ -137,7 +139,10 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     }
   }
 
-  /** With a result, no member stays, so the result need not wait for `outlast`. */
+  /**
+   * Returns the result, or else the wait for an outage. If there is a result, the message is not waiting out an outage
+   * here.
+   */
   #finish(result: DeliveryHandle<R> | undefined): Changed<R> {
     const outlasting = this.outlast()
     return result ?? outlasting
@@ -150,7 +155,10 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     return this.step.apply(delivery, answer)
   }
 
-  /** A message begins to wait for its service here, or else later messages would overtake that message. */
+  /**
+   * Handles a failed call. A `RetryAfter` or an outage is handled right here, because later messages could overtake
+   * this one if it were passed downstream first. Any other error travels downstream with the delivery.
+   */
   #onError(error: unknown): Changed<R> {
     const { delivery, step } = this
     const { held } = delivery
@@ -176,7 +184,7 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
   }
 }
 
-/** As in a stage, no call begins whose result would be dropped. */
+/** Whether the function should still be called. As in a stage, no call starts if its result would be dropped. */
 function isWanted(delivery: AnyDelivery): boolean {
   return !(delivery.held.isHeldBack || delivery.held.isTooLate || delivery.root.isCancelled) || delivery.tryDeliver()
 }

@@ -1,5 +1,6 @@
 /**
- * Cleans up the results of stages when nothing can use them any more: their claim has ended, and so has all user code that works on it.
+ * Schedules the `cleanUp` of a stage's result for the time when nothing can use that result any more: after its claim
+ * has ended, and all user code that works on the claim has ended too.
  */
 
 import type { HeldClaim } from '../claim/held-claim.ts'
@@ -10,7 +11,10 @@ type Task = (owner: HeldClaim) => Promise<void>
 
 const tasksOf = new WeakMap<HeldClaim, Task[]>()
 
-/** Call it as soon as the result exists, because the stage may still drop it. */
+/**
+ * Registers the clean-up of a result. Call it as soon as the result exists, because the stage may still drop that
+ * result.
+ */
 export function cleanUpLater(
   delivery: DeliveryHandle<unknown>,
   cleanUp: () => unknown,
@@ -21,7 +25,10 @@ export function cleanUpLater(
   addTask(delivery.held, (owner) => runCleanUp(owner, cleanUp, timeoutMs, 'give-up').then(() => workload.onCleanedUp()))
 }
 
-/** `mapParts` keeps the payload of a part for the whole message, so the results in it must last as long as that. */
+/**
+ * Moves the pending clean-ups of a part to its whole message. `mapParts` emits the part's payload with that message, so
+ * the results in it must live as long as the message does.
+ */
 export function keepResults(part: HeldClaim, whole: HeldClaim): void {
   if (part === whole || !part.parent) return
   keepResults(part.parent, whole)
@@ -36,7 +43,10 @@ function addTask(owner: HeldClaim, task: Task): void {
   tasks.push(task)
 }
 
-/** The newest result comes first, because it may depend on an earlier one, as a file does on its folder. */
+/**
+ * Runs the clean-ups when the claim and its handlers have ended. The newest result goes first, because it may depend on
+ * an earlier one, as a file depends on its folder.
+ */
 async function runWhenUnused(owner: HeldClaim, tasks: Task[]): Promise<void> {
   await owner.whenOver()
   await owner.handlers.whenIdle()

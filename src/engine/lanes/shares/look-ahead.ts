@@ -1,8 +1,10 @@
 /**
- * Bounds the deliveries that wait for their keys, in count and in bytes.
+ * Limits the number and the total size of the deliveries that an operator buffers while their keys are busy. That
+ * buffer is the "look-ahead", because it lets the operator read past busy keys to reach other keys.
  *
- * A full look-ahead blocks all keys, and one large file would fill it at once. So each split has a window, as each stream of HTTP/2
- * has: the split pauses while that many of its parts wait, and the other splits go on.
+ * A full look-ahead blocks all keys, and the parts of one large file would fill it at once. So each split has its own
+ * flow-control window, like a stream in HTTP/2: the split pauses while too many of its parts wait, and the other splits
+ * continue.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -17,10 +19,10 @@ export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
  * worker
  */
 export const MAX_WAITING_PARTS = 10_000
-/** Enough to keep a key's lanes busy until the next parts of its split arrive. */
+/** How many parts of one split may wait. That is enough to keep a key's lanes busy until the next parts arrive. */
 const WINDOW_PARTS = 64
 const WINDOW_SHARE_OF_BYTES = 1 / 64
-/** Ends the estimate of a payload that refers to much of the heap. */
+/** The size estimate visits at most this many objects, because a payload may refer to much of the heap. */
 const MAX_OBJECTS = 10_000
 
 export interface Bounds {
@@ -42,7 +44,7 @@ export class LookAhead {
   readonly turns: SplitTurns
   readonly #weights = new Map<AnyDelivery, { readonly bytes: number; readonly isAtRisk: boolean }>()
   readonly #windows = new Map<HeldClaim, Window>()
-  /** The messages that wait whole, or of which a part waits. */
+  /** The number of messages that wait, either whole or with at least one part. */
   #messages = 0
   #atRisk = 0
   #parts = 0
@@ -109,8 +111,9 @@ export class LookAhead {
 }
 
 /**
- * Crashes alone could make a dead letter of such a message, so it may not wait in the look-ahead. A message that has used up attempts by its
- * own failures may. Otherwise the retries of a failing key would block all other keys.
+ * Whether crashes alone could turn this message into a dead letter, so that it should not wait in the look-ahead. A
+ * message that has used up attempts by its own failures does not count. Otherwise the retries of one failing key would
+ * block all other keys.
  */
 function isAtRisk(held: HeldClaim): boolean {
   return !held.parent && (Boolean(held.claim.lostLeases) || hasFewAttempts(held))
@@ -122,7 +125,9 @@ function bytesOf({ held, payload }: AnyDelivery): number {
   return estimateBytes(payload) + (held.parent ? 0 : stored)
 }
 
-/** JSON would not do: it is slow for an object with a large `Buffer`, and sees nothing of a `Map`. */
+/**
+ * Estimates the memory of a payload by walking it. `JSON.stringify` is slow for a large `Buffer`, and ignores a `Map`.
+ */
 function estimateBytes(payload: unknown): number {
   const objects = new Set<object>()
   let bytes = 0

@@ -13,7 +13,8 @@ const FAR_MS = 365 * 86_400_000
 const USE_EMPTY_TARGET = 'Copy to an empty store'
 
 export async function checkStores(source: Backend, target: Backend, queues: Queues): Promise<void> {
-  if (!target.features.durable) throw new Error('the target is in memory, and would end with this command. Name a file')
+  if (!target.features.durable)
+    throw new Error('the target is in memory, so the copy would be lost when this command exits. Name a file')
   if (await isMarked(source)) throw new Error('a copy to the source has not finished. Run that copy again first')
   if (queues.size === 0) throw new Error('the source has no queues. Check its URL')
   const apart = [...queues.keys()].find((name) => holdsRecords(name) && target.canReach?.(name, `${name}/`) === false)
@@ -44,8 +45,8 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
     if (delayed.some(({ dueAt = 0 }) => dueAt - now >= FAR_MS)) break
   }
   if (!hasInbox) return
-  const advice = 'Run `npx millrace status` on the source once, which does that. Then copy again'
-  throw new Error(`${queue} has enqueues or acks in its inbox that no process has taken over. ${advice}`)
+  const advice = 'Run `npx millrace status` on the source once to apply them. Then copy again'
+  throw new Error(`${queue} has committed enqueues or acks in its inbox that have not been applied yet. ${advice}`)
 }
 
 /** Accepts what an earlier start of this copy has stored. */

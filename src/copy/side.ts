@@ -37,7 +37,7 @@ export class Side {
   constructor(backend: Backend, name: string) {
     this.name = name
     this.#driver = openDriver(backend, name)
-    const message = `a copy works between SQLite, PostgreSQL and Redis, and not with ${backend.name}`
+    const message = `copying is supported between SQLite, PostgreSQL and Redis, but not with ${backend.name}`
     for (const verb of ['exportQueue', 'exportMessages', 'importMessages'] as const)
       requireVerb(this.#driver, verb, 'copy', message)
   }

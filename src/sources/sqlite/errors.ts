@@ -72,7 +72,7 @@ export function isInTransaction(error: unknown): boolean {
 export function asBackendError(error: unknown, path: string): MillraceError {
   if (error instanceof MillraceError) return error
   if (isInTransaction(error))
-    return new BackendUnavailableError(`${path} is in a transaction of its owner`, { cause: error })
+    return new BackendUnavailableError(`${path} is busy with a transaction that your code opened`, { cause: error })
   if (isBusy(error)) return new BackendUnavailableError(`${path} is locked by another connection`, { cause: error })
   const refusal = new BackendError(`${path} ${problemOf(error, path)}: ${textOf(error)}`, { cause: error })
   return isLasting(error) ? refusal : passing(refusal)
@@ -86,7 +86,7 @@ function problemOf(error: unknown, path: string): string {
   const mayBeFull = isFull(error) || hasCode(error, 'SQLITE_IOERR', 10) || hasCode(error, 'SQLITE_CANTOPEN', 14)
   const disk = mayBeFull && path !== ':memory:' ? diskOf(dirname(path)) : undefined
   if (disk && disk.freeBytes < MIN_FREE_BYTES)
-    return `${NO_ROOM}, not even to delete messages. Delete another file there`
+    return `${NO_ROOM}, not even to delete messages. Free some space on that disk`
   return PROBLEMS.find(([code, number]) => hasCode(error, code, number))?.[2] ?? 'cannot be used'
 }
 

@@ -27,7 +27,8 @@ import { checkNoDeletedIndex, OpenFiles } from './file/open-files.ts'
 import { prepareTables } from './schema.ts'
 import { Transaction } from './transaction.ts'
 
-const NO_TRANSACTION = 'must be in an open transaction, or no rollback could undo the ack. Without one, call ack()'
+const NO_TRANSACTION =
+  'must be in an open transaction, so that a rollback can undo the ack. Outside a transaction, call ack()'
 
 type Needs = { readonly needsTransaction?: true }
 

@@ -37,8 +37,8 @@ export function readPath(given: string): Located<string> {
   const database = resolve(existing)
   if (means(given, database)) return { database, warnings: [] }
   const warning =
-    `the file ${shellWord(database)} has an odd name, because an older release has misread its path. It stays in use. ` +
-    'Write its whole path, or stop all processes and rename it, with its -wal and -shm files'
+    `the file ${shellWord(database)} has an odd name, probably because an older release took a URL or a ~ literally. Millrace keeps using this file, since it may hold messages. ` +
+    'Pass its absolute path, or stop all processes and rename it together with its -wal and -shm files'
   return { database, warnings: [warning] }
 }
 
@@ -86,5 +86,5 @@ function checkThreeSlashes(absolute: string): void {
   const relative = absolute.slice(1)
   if (existsSync(absolute)) return
   if (!existsSync(relative) && dirname(absolute) !== '/' && existsSync(dirname(absolute))) return
-  throw badTarget(`may mean two files. Write sqlite:${relative} or sqlite:${absolute}`, FIELD)
+  throw badTarget(`could be a relative or an absolute path. Write sqlite:${relative} or sqlite:${absolute}`, FIELD)
 }

@@ -66,7 +66,7 @@ export function oldStoreOf(backend: RedisBackend): OldStore {
 
 function wouldExpire(queue: string): BackendError {
   return new BackendError(
-    `cannot upgrade queue ${describeValue(queue)}: an ephemeral queue has its name now, and would lose the old messages. ` +
+    `cannot upgrade queue ${describeValue(queue)}: an ephemeral queue now has the same name, and would lose the old messages. ` +
       'Nothing was changed. Stop its processes, wait until it has expired, and upgrade again',
   )
 }

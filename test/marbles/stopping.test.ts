@@ -152,7 +152,10 @@ describe('queue.close()', () => {
         queue.source(),
         mergeMap(() => frames(900), 1),
       )
-      const closed = new ClosedError('queue "test-1"', 'if a worker is running, stop the worker first, and wait until it has stopped')
+      const closed = new ClosedError(
+        'queue "test-1"',
+        'if a worker is running, stop the worker first, and wait until it has stopped',
+      )
       expectObservable(handled).toBe('       30ms #', undefined, closed)
       expectObservable(queue.released).toBe('30ms a')
       await frames(10)

@@ -136,7 +136,9 @@ export function passAhead(
  */
 export function passAtOnce(queue: HookedQueue, entry: Entry<unknown>, store: (passed: Entries) => Enqueued): Enqueued {
   const tooLate = () =>
-    new MiddlewareError('enqueueIn() is synchronous, but an async middleware has refused the message, or has not called next() yet')
+    new MiddlewareError(
+      'enqueueIn() is synchronous, but an async middleware has refused the message, or has not called next() yet',
+    )
   let stored: Enqueued | undefined
   let thrown: { readonly error: unknown } | undefined
   const storeAtOnce: Store = async (passed) => {

@@ -146,7 +146,12 @@ describe('the warning of a stop', () => {
   const inner = [flatMapPayload((count) => [count], { resumable: true }), rows]
 
   it.each([
-    ['comes for 1,000 inner parts', 1_000, inner, [expect.stringContaining('many finished inner parts will run again')]],
+    [
+      'comes for 1,000 inner parts',
+      1_000,
+      inner,
+      [expect.stringContaining('many finished inner parts will run again')],
+    ],
     ['does not come for 999', 999, inner, []],
     ['does not come for parts that the cursor keeps', 1_000, [resumableRows], []],
   ])('%s', (_, count, splits, expected) =>

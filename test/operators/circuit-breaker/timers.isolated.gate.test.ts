@@ -17,7 +17,9 @@ describe('circuitBreaker', () => {
     const running = run(pipe(queue.source(), breaker, mergeMap(fail, 1)), { signal: stop.signal, onFailure: () => {} })
     await until('the queue warns', () => warnings.length > 0)
     expect(warnings).toEqual([
-      expect.stringMatching(/^MILLRACE_CIRCUIT_OPENED .*the bank is down.* claims no messages for 60000 ms, .* recovered\.$/),
+      expect.stringMatching(
+        /^MILLRACE_CIRCUIT_OPENED .*the bank is down.* claims no messages for 60000 ms, .* recovered\.$/,
+      ),
     ])
     stop.abort()
     expect(await running).toMatchObject({ requeued: 1, abandoned: 0 })

@@ -29,7 +29,9 @@ it.each([
   ['mergeMap of batches', [batch({ size: 2, withinMs: 5 }), rx.mergeMap(ship, 4)]],
 ])('%s gets a short warning that names the import, when its first handler ends', async (_, operators) => {
   const warnings = await warningsOf(operators)
-  expect(warnings).toEqual([{ frame: 100, message: expect.stringMatching(/one message at a time.*mergeMap .*from millrace.* rxjs/) }])
+  expect(warnings).toEqual([
+    { frame: 100, message: expect.stringMatching(/one message at a time.*mergeMap .*from millrace.* rxjs/) },
+  ])
   expect(warnings[0].message.split(' ').length).toBeLessThan(45)
 })
 

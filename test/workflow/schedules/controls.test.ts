@@ -93,7 +93,9 @@ describe('startAt and endAt', () => {
   it('warn of a new schedule that has ended', () =>
     inVirtualTime(async ({ schedules, queue, warnings }) => {
       await schedules.set('report', queue, null, { ...HOURLY, endAt: at(-5) })
-      expect(warnings).toEqual([expect.stringContaining('"report" has no occurrence left before its endAt, 2026-12-31')])
+      expect(warnings).toEqual([
+        expect.stringContaining('"report" has no occurrence left before its endAt, 2026-12-31'),
+      ])
     }))
 })
 

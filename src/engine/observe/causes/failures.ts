@@ -76,8 +76,7 @@ export const FAILURES = {
    */
   'decode-failed': {
     code: 'MILLRACE_DEAD_LETTER',
-    text: ({ error }: OfError) =>
-      `${describeReason(error)}. The message cannot be decoded. It is a dead letter now.`,
+    text: ({ error }: OfError) => `${describeReason(error)}. The message cannot be decoded. It is a dead letter now.`,
   },
   'codec-unavailable': {
     code: 'MILLRACE_CODEC_UNAVAILABLE',
@@ -121,7 +120,9 @@ export const FAILURES = {
       ...work
     }: OfWaitingStep & Pick<Outage, 'reason' | 'isBug'> & { needsPerKey: boolean }) =>
       `${describeWork(work)} ${describeWait(isBug)}, and loses no attempt. ` +
-      (needsPerKey ? 'The waiting runs of one key can occupy all concurrency slots, so set perKey.concurrency on the workflow. ' : '') +
+      (needsPerKey
+        ? 'The waiting runs of one key can occupy all concurrency slots, so set perKey.concurrency on the workflow. '
+        : '') +
       `Its calls have failed for ${Math.round(ms / 1_000)} s: ${reason}`,
   },
   /**
@@ -192,7 +193,9 @@ function describeMassFailure({ step, count, error }: MassFailure): string {
 function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, isBug, ...message }: Outage): string {
   const others = extent === 'total' ? ' No call of this step has succeeded since.' : ''
   const scope = isOfKey ? ' for this key' : ''
-  const advice = seemsDown ? `The service seems to be down${scope}` : 'If the service is up, the message itself may be bad'
+  const advice = seemsDown
+    ? `The service seems to be down${scope}`
+    : 'If the service is up, the message itself may be bad'
   const limit = seemsDown ? '' : ' It can wait for up to outlastOutages.maxMs (a day by default).'
   return (
     `${describeWork(message)} ${describeWait(isBug)} in ${describeName(stepTitle(step))}, and loses no attempt. ` +

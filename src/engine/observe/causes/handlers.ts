@@ -187,7 +187,8 @@ export const HANDLERS = {
    */
   'undone-change': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
-    text: ({ id }: OfMessage) => describeChange(id, 'The message therefore returns to the queue, and may repeat finished work'),
+    text: ({ id }: OfMessage) =>
+      describeChange(id, 'The message therefore returns to the queue, and may repeat finished work'),
   },
   /** Your code has mutated a payload, so a call that is repeated in the worker gets a copy with the original fields. */
   'copied-payload': {

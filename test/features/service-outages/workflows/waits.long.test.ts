@@ -242,6 +242,8 @@ describe('under work', () => {
       await wait(10.5 * MINUTE)
       const postponed = { by: 'retryAfter', since: 0, error: expect.stringContaining('RetryAfter') }
       expect((await flow.status('r'))?.steps).toMatchObject([{ postponed, errors: [] }])
-      expect(warnings).toEqual([expect.stringMatching(/"ask" of run "r" has been throwing RetryAfter for 10 min.*runWorker/)])
+      expect(warnings).toEqual([
+        expect.stringMatching(/"ask" of run "r" has been throwing RetryAfter for 10 min.*runWorker/),
+      ])
     }))
 })

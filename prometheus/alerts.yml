@@ -66,7 +66,7 @@ groups:
           severity: warning
         annotations:
           summary: No worker takes messages from queue {{ $labels.queue }}.
-          description: Start a worker, or check that yours uses this store and this name.
+          description: Start a worker, or check that your worker uses this store and this queue name.
 
       - alert: MillraceFallingBehind
         expr: |

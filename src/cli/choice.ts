@@ -12,7 +12,7 @@ export const IN_TERMINAL: Grouping = { maxGroups: 1_000, show: (reason) => print
 
 export function withChoice(command: Command, condition = ''): Command {
   return command
-    .option('--error <text>', `${condition}only the group with this text`)
+    .option('--error <text>', `${condition}only the error group with exactly this text`)
     .option('--contains <text>', `${condition}only those whose error contains this text`)
     .option('--key <key>', `${condition}only those with this key`)
 }
@@ -22,6 +22,6 @@ export function flagsOfChoice({ error, contains, key }: Choice): string[] {
 }
 
 export function describeLeftOut(others: number): string {
-  const cure = 'To select those, write --contains for --error.'
+  const cure = 'To select those, use --contains instead of --error.'
   return others > 0 ? `Left out: ${others} of other groups, whose errors contain this text. ${cure}` : ''
 }

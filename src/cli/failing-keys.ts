@@ -23,7 +23,7 @@ export function failingKeysText(
   return [
     `Failing keys of ${shellWord(queue)}. ${describeKeyList(list)}:`,
     ...table(['KEY', 'SINCE', 'WAITING', 'ERROR'], rows).split('\n'),
-    ...(settings.perKey ? [`To probe a key now: ${command('resume')}`] : []),
+    ...(settings.perKey ? [`To test the service of a key now: ${command('resume')}`] : []),
     `If a key is gone for good: ${command('purge')}`,
   ].join('\n  ')
 }

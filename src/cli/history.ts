@@ -110,6 +110,6 @@ async function rerun(
 function checkHistory({ backend, queue, settings }: OpenedQueue): void {
   if (backend.features.history && !settings.history)
     throw new Error(
-      `${shellWord(queue.name)} keeps no finished messages. The subcommand configure turns that on: --history 7d`,
+      `${shellWord(queue.name)} keeps no finished messages. Enable the history with the subcommand configure: --history 7d`,
     )
 }

@@ -20,7 +20,7 @@ export async function* itemsAsLines(input: AsyncIterable<Buffer>): AsyncGenerato
       yield Buffer.from(kept.join(''), 'latin1')
     }
   }
-  if (!array.hasEnded) throw new Error('the input ends inside the array, or has none')
+  if (!array.hasEnded) throw new Error('the input ends before the array is closed, or contains no array')
 }
 
 class ArraySplitter {

@@ -27,18 +27,20 @@ The URL ${MEMORY} starts an in-memory store for experiments. A SQLite file must
 exist.`,
   dead: `--requeue and --purge count the dead letters, ask for confirmation, and then
 change exactly those. --requeue stops and fails when the queue is full. Both fail
-if --error names no group, but is a part of other errors.`,
+if the text of --error matches no whole error group, but appears inside other
+errors. Use --contains to match a part of an error.`,
   retry: `A delayed, claimed or dead message becomes ready now. A failed run resumes at
 its failed step, or repeats its failed undos. A blocked run is replayed. In an
-open run, the messages of run.step and run.map become ready now. The delay of a
-run.do stays. The command asks before it takes a message from its handler.
+open run, the messages of run.step and run.map become ready now. The retry delay
+of a run.do is not shortened. The command asks for confirmation before it takes
+a message away from a running handler.
 
 --from names the queue to which deadLetter({ to }) has moved the message. The
 exit code is 1 if a dead letter stays there. --payload needs the codec json.`,
   enqueue: `The codec of the queue must be json. Lines keep their order, and numbers keep
 their digits. An import stops at a bad line or a full queue, and prints the
---from-line to continue with. After an outage it also prints the --id that keeps
-lines from being stored twice.`,
+--from-line to continue with. After a store outage it also prints an --id to
+pass again, so that no line is stored twice.`,
   copy: `Stop all processes of the service first. The copy never changes the source, and
 compares both stores at its end. After a kill or an error, run the same command
 again. The exit code 0 says that the target is complete.
@@ -51,7 +53,7 @@ messages of different priorities that have the same position.
 To tell whether two URLs name one store, the copy may create an empty queue in
 the target, look for it in the source, and remove it.`,
   purge: 'Messages that arrive while the confirmation prompt is open are deleted too.',
-  configure: `The value none removes a limit. Your change outlasts restarts, until a
+  configure: `The value none removes a limit. Your change survives restarts, until a
 deploy gives that setting a new value in new Queue(). A workflow takes
 --per-key, --rate and --max-running, which then count its runs.`,
   'key-limits': `Limits that you leave out stay as they are. The value none gives the key the
@@ -63,7 +65,7 @@ The table shortens long values, and --json does not.`,
   failed: `--error needs the whole text of a group. --retry skips child runs, undone runs,
 and the runs that fail while the confirmation prompt is open. A retried run
 shows as failed until a worker picks it up.`,
-  'run-now': 'The slots of the schedule stay as they are.',
+  'run-now': 'The regular occurrences of the schedule are not affected.',
 }
 
 export function addNotes(program: Command): void {

@@ -17,6 +17,7 @@ export async function purgeRouted(home: string, { queue }: OpenedQueue, options:
   const letters = `${count(chosen, 'dead letter')} of ${shellWord(home)} in ${shellWord(queue.name)}`
   if (chosen > 0 && !(await mayGoOn(`purge ${letters}`, options))) return
   const purged = await purge()
-  const others = purged < chosen ? ` The other ${chosen - purged} are with a handler, or had gone meanwhile.` : ''
+  const others =
+    purged < chosen ? ` The other ${chosen - purged} are being handled, or were removed in the meantime.` : ''
   print({ queue: home, from: queue.name, count: chosen, purged }, options, () => `${purged} purged.${others}`)
 }

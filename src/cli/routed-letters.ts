@@ -31,7 +31,10 @@ interface Sample {
 /** For a subcommand that has changed only a queue's own dead letters. Fulfils with `''` if no routed letter fits. */
 export async function describeStaying(opened: OpenedQueue, options: Options): Promise<string> {
   const routed = await describeRouted(opened, options)
-  return routed && `This command takes only a queue's own dead letters, so these routed letters stay.\n\n${routed}`
+  return (
+    routed &&
+    `This command takes only a queue's own dead letters, so these dead letters, which were routed to another queue, stay.\n\n${routed}`
+  )
 }
 
 /** Warns in the question before a deletion that the messages in these states include letters of other queues. */

@@ -67,7 +67,7 @@ export async function sendOne(
   const [letter, first, other] = [id, home.name, from.name].map(shellWord)
   const [cause] = left
   if (requeued > 0) return report(id, 'requeued', `${letter} is back in ${first}, and begins with attempt 1.`, options)
-  if (!cause) return report(id, 'unknown', `${other} has no letter ${letter} of ${first}.`, options)
+  if (!cause) return report(id, 'unknown', `${other} has no dead letter ${letter} of ${first}.`, options)
   report(id, cause.why, `${letter} stays in ${other}: ${printable(cause.sentence)}.`, options)
   process.exitCode = 1
 }
@@ -87,7 +87,7 @@ export async function sendAll(
     print({ queue: home.name, from: from.name, ...result }, options, () => text)
   if (chosen === 0) {
     if (others > 0) process.exitCode = 1
-    const none = `${other} has no matching letters from ${first}. ${describeLeftOut(others)}`.trimEnd()
+    const none = `${other} has no matching dead letters from ${first}. ${describeLeftOut(others)}`.trimEnd()
     return show({ requeued: 0, left: [] }, none + (await describeOwn(home, options)))
   }
   const action = `send ${count(chosen, 'letter')} from ${other} back to ${first}`

@@ -62,6 +62,8 @@ function textOf({ from, to, queues }: UpgradePlan): string {
 
 function resultOf({ to, renamed }: Upgraded): string {
   const ids =
-    renamed > 0 ? ` Old messages with ~old added to their id, because a newer one had taken it: ${renamed}.` : ''
+    renamed > 0
+      ? ` Old messages with ~old added to their id, because a newer message already had that id: ${renamed}.`
+      : ''
   return `The store has format ${to} now.${ids}`
 }

@@ -31,8 +31,8 @@ export async function findLongClosure(
   return {
     code: 'stuck',
     severity: 'note',
-    sentence: `Step ${describeName(step.name)} of run ${describeName(id)} has been at work for at least ${age(lastAt)}, without progress.`,
-    remedy: { text: 'If its closure hangs, set a timeoutMs.', action: { verb: 'why-run', workflow, id } },
+    sentence: `Step ${describeName(step.name)} of run ${describeName(id)} has been running for at least ${age(lastAt)}, without progress.`,
+    remedy: { text: 'If its run.do callback hangs, set a timeoutMs.', action: { verb: 'why-run', workflow, id } },
   }
 }
 

@@ -91,14 +91,16 @@ export function describeCause({ error }: Pick<StoredOutage, 'error'>): string {
 export function describePlace({ place, consumer = '', error }: OutageWait): string {
   return {
     cooldown: 'waits behind a cooldown',
-    lane: `waits in a lane of ${describeName(consumer)}`,
+    lane: `waits in a concurrency slot of ${describeName(consumer)}`,
     delay: 'is delayed until its next probe',
     call: `${looksLikeBug(error) ? 'runs' : 'calls the service'} again in ${describeName(consumer)}`,
   }[place]
 }
 
 export function cureOf({ error }: Pick<StoredOutage, 'error'>): string {
-  return looksLikeBug(error) ? `${FIX_THE_BUG} The work then goes on.` : 'Bring the service back, and the work goes on.'
+  return looksLikeBug(error)
+    ? `${FIX_THE_BUG} The work then continues.`
+    : 'Bring the service back, and the work continues automatically.'
 }
 
 /** A retry puts its message behind the backlog, and then makes no probe. `storedKeys` are the failing keys that the store lists. */
@@ -113,7 +115,7 @@ export function outageRemedy(
   const isInBacklog = place === 'delay' && delayed > storedKeys.length && storedKeys.some((each) => each.key === key)
   if (place === 'cooldown' || isInBacklog)
     return {
-      text: `${cure} To probe now, resume the ${key === undefined ? 'queue' : 'key'}.`,
+      text: `${cure} To test the service now, resume the ${key === undefined ? 'queue' : 'key'}.`,
       action: { verb: 'resume', queue, ...(key !== undefined && { key }), keepPause: true },
     }
   if (ready > limited || !seen) return { text: cure }

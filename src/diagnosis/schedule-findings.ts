@@ -19,7 +19,9 @@ export async function diagnoseSchedules(backend: Backend, name: string): Promise
     const schedules = new Schedules(name, { backend, onWarning() {} })
     const listed = await schedules.list({ limit: SAMPLE }).finally(() => schedules.close())
     if (!listed.some(({ hasNoWorker }) => hasNoWorker)) return []
-    const remedy = { text: 'Call schedules.runWorker() beside the workers of their targets.' }
+    const remedy = {
+      text: 'Call schedules.runWorker(), for example in the processes that consume the scheduled messages.',
+    }
     return [{ code: 'no-consumer', severity: 'warning', sentence: 'No worker sends these schedules.', remedy }]
   } catch (error) {
     return [unreadable('The schedules', error)]

@@ -87,20 +87,20 @@ function wordsOf(held: Exclude<Held, { readonly kind: 'retry' | 'unreadable' }>)
     case 'outage': {
       const { predicate, wait, cure } = wordsOfOutage(looksLikeBug(held.error))
       const rest = `${wait} for ${age(held.since)}, in ${place}: ${headlineOf(held.error)}`
-      return { ...stuck, code: 'failing', predicate, rest, cure: `${cure} The runs then go on by themselves.` }
+      return { ...stuck, code: 'failing', predicate, rest, cure: `${cure} The runs then continue automatically.` }
     }
     case 'blocked':
       return {
         ...stuck,
         rest: `waits for a blocked run of ${place}: ${headlineOf(held.error)}`,
-        cure: 'Repair the cause.',
+        cure: 'Fix the cause.',
       }
     case 'paused':
       return { ...stuck, rest: `waits, because ${place} is paused.`, cure: `Resume ${place}.` }
     case 'quiet': {
       const wait = held.isBehind
-        ? `waits in ${place} behind calls that have been at work`
-        : `has been at work in ${place}`
+        ? `waits in ${place} behind calls that have been running`
+        : `has been running in ${place}`
       const rest = `${wait} for ${age(held.since)}, without progress.`
       const cure = 'If its handler hangs, set a timeoutMs. If the work is just slow, report its progress.'
       return { ...stuck, severity: 'note', predicate: 'wait for a long call', rest, cure }

@@ -17,7 +17,7 @@ export function partlyRead(what: string, advice: string): Unchecked {
 }
 
 export function unreadable(what: string, error: unknown): Unchecked {
-  const rights = error instanceof BackendUnavailableError ? '' : ', and the rights of this user in it'
+  const rights = error instanceof BackendUnavailableError ? '' : ', and the permissions of this store user'
   return {
     code: 'unchecked',
     severity: 'warning',

@@ -97,7 +97,7 @@ export async function retryStep(
       return unchanged('finished', `${subject} has ended, and cannot run again. You can retry a failed run as a whole.`)
 
     const tally = await retryWork(backend, work, steps, options)
-    if (!tally) return unchanged('changed', `${subject} has moved on meanwhile. Nothing changed.`)
+    if (!tally) return unchanged('changed', `${subject} has changed state in the meantime. Nothing changed.`)
     const isPaused = await onWorkflow(backend, workflow, (opened) => opened.isPaused())
     const [state, predicate] = describeTally(tally, work, steps)
     const sentence =
@@ -153,7 +153,7 @@ function describeTally(
   if (tally.running > 0) return ['waiting', `has ${running}. Nothing changed.`]
   const hasReady = work.unbegun + work.messages.length > 0
   if (!hasReady && work.closures > 0)
-    return ['waiting', 'waits for a closure. Its worker begins each attempt when it is due.']
+    return ['waiting', 'waits for a run.do callback. Its worker begins each attempt when it is due.']
   return !hasReady && (work.read > 0 || !steps.every(hasMessages))
     ? ['waiting', 'sleeps or waits for a value, so it has nothing to run again.']
     : ['ready', 'is ready, and waits for a worker.']

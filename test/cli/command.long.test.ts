@@ -125,7 +125,7 @@ describe.each(STORES)('on %s', (_, urlOf, open) => {
     expect(await queue.stats()).toMatchObject({ ready: 1, dead: 0, paused: true })
     await out('resume')
     await queue.tryReceive()
-    expect(await out('why', 'a')).toMatch(/^a has been with worker 7 /)
+    expect(await out('why', 'a')).toMatch(/^a has been held by worker 7 /)
     await out('cancel', 'a')
     expect(await out('peek')).toMatch(/held by .*, cancel requested/)
   })

@@ -85,7 +85,7 @@ it('explains a follow-up, and that a cancel ends it too', async () => {
   const delivery = await queue.tryReceive()
   await queue.enqueue('new', { id: 'page', ifExists: 'again' })
   const [claimed, followUp] = [await millrace('why', url, 'q', 'page'), await millrace('why', url, 'q', '@again/page')]
-  expect(claimed.out).toMatch(/\nA follow-up waits .* A cancel ends both\.\nNext: /)
+  expect(claimed.out).toMatch(/\nA follow-up .* will run after .* also cancels the follow-up\.\nNext: /)
   expect(followUp.out).toMatch(/^@again\/page is a follow-up, and waits until page has finished or failed.* q page\n$/s)
   await delivery?.ack()
 })

@@ -24,7 +24,7 @@ describe('retry --from', () => {
     expect([code, out]).toEqual([1, expect.stringContaining('has moved to refused')])
     expect(await paste(out)).toMatchObject({ code: 0, out: expect.stringContaining('is back in q') })
     expect(await ids()).toEqual(['-a'])
-    expect(await paste(out)).toMatchObject({ code: 1, out: expect.stringContaining('refused has no letter') })
+    expect(await paste(out)).toMatchObject({ code: 1, out: expect.stringContaining('refused has no dead letter') })
   })
 
   it.each([

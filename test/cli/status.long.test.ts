@@ -114,7 +114,7 @@ it('lists a bounded number of failing keys, and purges only one key after a yes'
   for (const refused of [['k0'], ['', '--yes']])
     expect((await millrace('purge', url, 'hooks', '--key', ...refused)).code).toBe(1)
   expect((await millrace('purge', url, 'hooks', '--key', 'k0', '--yes')).out).toMatch(
-    /^3 purged.*\nA claimed message of the key stays/,
+    /^3 purged.*\nClaimed messages of this key are not purged/,
   )
   expect(await hooks.stats()).toMatchObject({ ready: 42, delayed: 21 })
 })

@@ -51,7 +51,7 @@ describe('keys', () => {
     await queue.tryReceive()
     const { out } = await millrace('why', url, 'q', 'a2')
     expect(out).toContain('Its key is a. The message a1 holds that key.')
-    expect((await paste(out)).out).toMatch(/^a1 has been with/)
+    expect((await paste(out)).out).toMatch(/^a1 has been held by/)
     expect((await paste((await millrace('why', url, 'q', 'b1')).out)).out).toBe('key b of q is resumed.\n')
   })
 

@@ -57,7 +57,7 @@ it('resume --keep-pause ends the waits of a workflow, and leaves its pause', asy
 it('why says that a routed letter is gone after its purge', async () => {
   const { url, backend } = await openStore()
   const { refused } = await refuseOrders(backend, ['late'])
-  expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('send it back')
+  expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('send the dead letter back')
   await refused.purge()
   expect((await millrace('why', url, 'orders', 'order-0')).out).toContain('Its dead letter is no longer in refused.')
 })

@@ -23,7 +23,7 @@ describe('on sqlite', () => {
     const why = async (id: string) => (await millrace('why', url, 'orders', id)).out
     expect(await why('a')).toMatch(/^a died \d+ s ago: out of paper\nNext: .* retry \S+ orders a\n$/)
     expect(await why('b')).toMatch(
-      /^b has been with worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nUnless its worker sets other limits, it has 24 attempts left: .*\nNext: .* retry \S+ orders b\n$/,
+      /^b has been held by worker 7 for \d+ s\. .* is delivered again in \d+ s\.\nUnless its worker sets other limits, it has 24 attempts left: .*\nNext: .* retry \S+ orders b\n$/,
     )
     expect(await why('d')).toMatch(/^d is number 2 in line\.\n/)
     expect(await millrace('why', url, 'orders', 'x')).toMatchObject({
@@ -164,7 +164,7 @@ it.each([
   [['send', 'w', 'run', 'paid', '1.0000000000000000001'], 'would become 1'],
   [['send', 'w', 'run', 'paid', '{"a":1,"a":2}'], 'has the name "a" twice'],
   [['configure', 'orders', '{"limits":{"maxLength":1},"limits":{}}'], 'has the name "limits" twice'],
-  [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'has another value already'],
+  [['enqueue', 'orders', '1', '-H', 'a=1', '-H', 'a=2'], 'already given with another value'],
   [['enqueue', 'orders', '1', '-H', 'Cookie: a=1'], 'Write NAME=VALUE'],
 ])('refuses %j, which it would store as another value', async ([verb = '', ...words], cause) => {
   const { url } = await openOrders()

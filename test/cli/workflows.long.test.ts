@@ -63,7 +63,7 @@ describe.each(['sqlite', 'postgres', 'redis'] as const)('on %s', (kind) => {
       '    Run CHILD is running, and waits for one step.',
       '      Step ship waits for queue ship.',
       '        Its oldest open message is ready, but its queue is paused.',
-      '        Unless its worker sets other limits, it has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
+      '        Unless its worker sets other limits, it has 5 attempts left: a message gets 5 attempts if a caller waits for it, or if its queue has a limited capacity.',
       `        Next: resume the queue: npx millrace resume ${shellWord(url)} ship`,
       "  Step 'a week' sleeps, and ends in 7 d.",
       '  Next: wait.',
@@ -128,7 +128,7 @@ it('says what holds up a run whose workers are gone, and why an undo has failed'
   const failed = await millrace('why', url, 'order', 'failed')
   expect(all.out).toMatch(/failed .* undo failed: refund; Error: no stock/)
   expect(JSON.parse(onlyBlocked.out)).toMatchObject([{ id: 'blocked' }])
-  expect(sent.out).toMatch(/no worker has seen it.*\n.*start a worker.*\n.*not waited for.*aproval/)
+  expect(sent.out).toMatch(/no worker has seen it.*\n.*start a worker.*\n.*no step has waited for.*aproval/)
   expect(cancelled.out).toMatch(/cancel.*\nNext: start a worker/)
   expect(blocked.out).toContain('the next free worker tries again.')
   expect(failed.out).toMatch(/Undo refund failed: .*no bank\nNext: check/)

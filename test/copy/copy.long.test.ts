@@ -39,9 +39,9 @@ it('a copy shows its progress, its result and what it has left behind, and chang
   expect(err).toMatch(/^(\d+) of \1 messages copied\n(.*\n)*\1 of \1 messages compared\n$/m)
   expect(out).toMatch(/^pages +1 +1 +2 +0$/m)
   expect(out.split('\n\n')[1]).toBe(`Left behind:
-- The results of finished messages, whose ids are free again: jobs
+- The results of finished messages, so their ids can be enqueued again: jobs
 - The history of finished messages: jobs
-- The starts that count for a rate: empty
+- The recent message starts that count towards a rate limit: empty
 - The totals and cooldowns of all queues
 - The counted calls and the cooldowns of each shared rateLimit`)
   expect(JSON.parse((await copy('--json')).out)).toMatchObject({

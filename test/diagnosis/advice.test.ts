@@ -41,7 +41,7 @@ it('offers no action for a message that waits its turn, has ended or is unknown'
     'was cancelled',
     'is the next',
     'is number',
-    'is unknown: never',
+    'is unknown: it was never',
   ])
 })
 
@@ -51,12 +51,13 @@ it('says that the keys take turns, and which key waits for the next round', asyn
   await (await queue.tryReceive())?.ack()
   await queue.enqueue('code', { id: 'code', key: 'a' })
   const reasons = await Promise.all(['code', 'a2', 'b1', 'b2'].map(async (id) => (await adviceOn(id)).reason))
-  const waits = 'but that key waits for the next round. It has had its turn, or came too late for this round.'
+  const waits =
+    'but that key waits for the next round. Keys are served round-robin, and this key was already served in the current round, or arrived too late for it.'
   expect(reasons).toEqual([
     `is the next one of its key, ${waits}`,
     `is number 2 of its key, ${waits}`,
-    'is the next one of its key, and the keys take turns.',
-    'is number 2 of its key, and the keys take turns.',
+    'is the next one of its key, and the keys are served round-robin.',
+    'is number 2 of its key, and the keys are served round-robin.',
   ])
 })
 
@@ -76,7 +77,7 @@ it('quotes the progress, unless it must hide payloads', async () => {
   const delivery = await queue.tryReceive()
   delivery?.progress({ card: '4111', rest: 'x'.repeat(1_000) })
   await delivery?.extend(60_000)
-  expect((await adviceOn('a')).reason).toMatch(/^has been with worker 7 .* Progress: {"card":"4111".{0,200}…\./)
+  expect((await adviceOn('a')).reason).toMatch(/^has been held by worker 7 .* Progress: {"card":"4111".{0,200}…\./)
   expect((await adviceOn('a', { hidesPayloads: true })).reason).not.toContain('4111')
 })
 
@@ -107,7 +108,7 @@ it('advises to start a worker if no message is claimed, although one has waited'
       remedy: { text: expect.stringMatching(/^Start a worker for this queue/) },
     })
     await queue.receive()
-    expect((await adviceOn('third')).remedy.text).toBe('Wait, or let more consumers work.')
+    expect((await adviceOn('third')).remedy.text).toBe('Wait, or start more consumers.')
   }))
 
 it.each([
@@ -143,7 +144,7 @@ it.each([
 ])('foretells no end for %s', async (_, prepare) => {
   const { queue, adviceOn } = open()
   await prepare(queue)
-  expect((await adviceOn('a')).notes.join()).not.toContain('no further call')
+  expect((await adviceOn('a')).notes.join()).not.toContain('another handler call')
 })
 
 it('warns of no handler for a routed letter that was purged', async () => {

@@ -39,7 +39,7 @@ describe('diagnose()', () => {
     const [first] = await firstFindings([noProgram, taking(500), taking(500)], [5_100])
     expect(first).toMatchObject({ ...NAMED, code: 'failing', severity: 'alarm' })
     expect(first.remedy).toEqual({
-      text: expect.stringMatching(/^Stop that worker, which loses no message/),
+      text: expect.stringMatching(/^Stop that worker\. No message is lost/),
       action: { verb: 'dead', queue: 'videos' },
     })
   })

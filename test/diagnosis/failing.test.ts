@@ -22,7 +22,7 @@ describe('failing', () => {
       await send(1).then(() => frames(MINUTE))
       const action = { verb: 'dead', error: 'Error: no address for job-#' }
       const text = expect.stringContaining(
-        'The queue also keeps 4 older dead letters, which its lists do not leave out.',
+        'The queue also keeps 4 older dead letters, which the lists of dead letters include too.',
       )
       expect(await queue.diagnose()).toMatchObject([{ remedy: { action, text } }])
     }))
@@ -66,7 +66,7 @@ describe('failing', () => {
       await queue.pause()
       const { sentence, remedy } = (await queue.diagnose()).find(({ code }) => code === 'failing')
       expect(sentence).toMatch(/^40 messages failed/)
-      expect(remedy.text).toMatch(/^The messages lose no attempt during the pause/)
+      expect(remedy.text).toMatch(/^The messages use no attempts while the queue is paused/)
     }))
 
   it('names the error of a poison message behind many reminders, and offers to run its group', () =>
@@ -149,7 +149,7 @@ describe('failing', () => {
       await frames(MINUTE)
       for (let key = 0; key < 40; key += 1) await send(5, { key: `healthy-${key}` })
       await send(1, { key: 'stuck' })
-      const sentence = expect.stringMatching(/^Key "stuck" keeps its order.*"poison".* It has \d+ attempts left/)
+      const sentence = expect.stringMatching(/^Key "stuck" is processed in order.*"poison".* It has \d+ attempts left/)
       expect(await queue.diagnose()).toContainEqual(expect.objectContaining({ code: 'limited', sentence }))
     }),
   )

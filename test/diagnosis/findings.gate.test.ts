@@ -148,7 +148,7 @@ describe('stuck', () => {
       work(4, ({ id }) => (id === 'job-1' ? never() : frames(200)))
       void sendEvery(200)
       await frames(38 * SECOND)
-      const sentence = 'Message "job-1" has been with "worker-1" for 40 s, without progress.'
+      const sentence = 'Message "job-1" has been held by "worker-1" for 40 s, without progress.'
       const remedy = { action: { verb: 'retry', queue: 'jobs', id: 'job-1' } }
       expect(await queue.diagnose()).toMatchObject([{ code: 'stuck', severity: 'warning', sentence, remedy }])
     }))
@@ -250,7 +250,7 @@ describe('a queue that is held back', () => {
     scene(options, async ({ queue, send, work }) => {
       await send(3, { key: 'ada' })
       work(4, () => frames(10 * SECOND))
-      const sentence = `2 messages are held back until another has finished, because ${cause}.`
+      const sentence = `2 messages are held back until a claimed message finishes, because ${cause}.`
       expect(await queue.diagnose()).toMatchObject([{ code: 'limited', severity: 'note', sentence }])
     }),
   )

@@ -132,7 +132,7 @@ it('PostgreSQL warns only if it has been given a size', async () => {
   expect(await findingsOn(`${server.url}?options=-c%20millrace.max_size=40GB`)).toEqual([])
   await server.query(`ALTER DATABASE postgres SET millrace.max_size = '5MB'`)
   const sentence = expect.stringMatching(
-    /left of millrace.max_size, which is 5 MiB.* Most of the space holds no messages/,
+    /left of millrace.max_size, which is 5 MiB.* Most of the space is used by stored results or other data/,
   )
   expect(await findingsOn(server.url)).toMatchObject([{ severity: 'alarm', sentence }])
 })

@@ -23,7 +23,7 @@ it.each([
       const working = run(files.source().pipe(...split, mergeMap(save, 1)), { signal: stopAt(420_000) })
       expect(await watched.diagnose()).toMatchObject([{ code: 'limited' }])
       await wait(356_000)
-      const sentence = `Message "f" of key "anna" waits out a RetryAfter in a lane of "w1", for 40 s more.${parts}`
+      const sentence = `Message "f" of key "anna" waits for a RetryAfter in a concurrency slot of "w1", for 40 s more.${parts}`
       expect(await watched.diagnose()).toMatchObject([{ code: 'limited', sentence }])
       if (!parts) expect((await watched.explain('f')).progress).toBe(progress)
       await wait(40_000)

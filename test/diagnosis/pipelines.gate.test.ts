@@ -301,7 +301,7 @@ describe('the remedy of a backlog', () => {
       await send(500)
       work(SILENT)
       await frames(5_100)
-      expect((await find('nearly-full')).remedy.text).toMatch(/^The queue runs at its rate/)
+      expect((await find('nearly-full')).remedy.text).toMatch(/^The queue is running at its rate limit/)
     }))
 })
 

@@ -27,7 +27,7 @@ it('follows a run through its child to the message that holds it up', async () =
         expect.stringMatching(/^Run run-\S+ is running, and waits for one step\.$/),
         'Step ship waits for queue ship.',
         'Its oldest open message is ready, but its queue is paused.',
-        'Unless its worker sets other limits, it has 5 attempts left: a message gets 5 if a caller waits for it or for its room.',
+        'Unless its worker sets other limits, it has 5 attempts left: a message gets 5 attempts if a caller waits for it, or if its queue has a limited capacity.',
       ],
       remedy,
     },
@@ -94,7 +94,7 @@ it('follows the attempts of a closure, which no retry hastens', async () => {
     notes: ['Attempt 1 failed: Error: busy'],
   })
   expect(await retryStep(backend, 'order', 'a', { step: 'load' })).toMatchObject({ state: 'finished' })
-  expect((await retryStep(backend, 'order', 'a')).sentence).toContain('waits for a closure')
+  expect((await retryStep(backend, 'order', 'a')).sentence).toContain('waits for a run.do callback')
 })
 
 it('offers a retry only where one works, and warns if a step took effect', async () => {
@@ -151,7 +151,7 @@ it('says which limit or delay holds a queued run back', async () => {
   await pass(1)
   const reasonOf = async (id: string) => (await adviseOnRun(backend, 'order', id)).advice.reason
   expect(await reasonOf('c')).toBe(
-    'is queued, because key acme has all the places that perKey allows. Runs of its key before it: 1.',
+    'is queued, because key acme is using all the concurrency slots that perKey allows. Runs of the same key ahead of it: 1.',
   )
   expect(await reasonOf('later')).toMatch(/^is queued, and its delay ends in (10|9) min/)
 })

@@ -24,7 +24,8 @@ it('counts the runs that wait for their turn, and names the key with the most', 
     {
       code: 'limited',
       severity: 'note',
-      sentence: 'Queued runs: 3, the oldest for 10 s. Runs with a place: 1. Key "acme" has the most: 2.',
+      sentence:
+        'Queued runs: 3, the oldest for 10 s. Runs that hold a concurrency slot: 1. Key "acme" has the most: 2.',
       runs: { heldBy: 'turn' },
       remedy: { text: 'Wait, or raise the limits of the workflow.' },
     },

@@ -37,7 +37,7 @@ const VIEWS = Object.entries({
   'queues/orders': 'ready-1',
   'queues/orders?search=stock': 'dead-1',
   'queues/orders/messages/ready-1': 'its queue is paused',
-  'queues/orders/messages/held-1': 'has been with packer-1',
+  'queues/orders/messages/held-1': 'has been held by packer-1',
   'queues/orders/messages/dead-0': 'no stock for item 7',
   dead: 'Show dead letters',
   'queues/orders/dead': 'no stock for item #',

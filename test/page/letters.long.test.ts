@@ -108,7 +108,7 @@ it.each([
   [
     'the codec of the other queue',
     { otherCodec: ENVELOPE },
-    'may have the format of the codec',
+    'may be encoded with the codec',
     'cannot convert',
     'is back in',
   ],
@@ -143,7 +143,7 @@ it('shows a row that was set aside, and offers no way back', async () => {
   await tab.lists(rows.getByRole('button'), [])
   expect([...(await tab.flaws(NARROW, 'dark')), ...(await tab.flaws(WIDE, 'light'))]).toEqual([])
   await tab.follow('a.csv, part 1')
-  await tab.sees('Only a whole message can go back.')
+  await tab.sees('A row is only a part of a message, so it cannot be sent back.')
   await tab.lists(tab.get('main').getByRole('button'), ['Purge'])
   await tab.press('Purge')
   await tab.sees('Purge 1 row? The store deletes “a.csv, part 1” of “files” from “refused”', tab.get('dialog'))
@@ -159,7 +159,7 @@ it.each([
   for (const [id, buttons] of Object.entries({ 'dead-0': ofOwn, 'order-0': ofRouted })) {
     await tab.go('queues/orders/dead?search=late')
     await tab.follow(id)
-    await tab.sees('Repair the cause')
+    await tab.sees('Fix the cause')
     await tab.lists(tab.get('main').getByRole('button'), buttons)
   }
 })

@@ -48,7 +48,7 @@ it('a finding says that its button runs one group, and the tab runs all', async 
   await tab.sees('run the retries with this error (3 of 5).')
   await tab.press('Run now', tab.get('list', 'Findings'))
   await tab.confirm('Run 3 messages now')
-  await tab.sees('Made 3 messages ready. Those with another error stay in the tab Retries.')
+  await tab.sees('Made 3 messages ready. Messages with a different error stay in the Retries tab.')
   await tab.sees('2 messages wait for a retry.')
   await tab.get('button', 'Run all').dblclick()
   await tab.confirm('Run 2 messages now')

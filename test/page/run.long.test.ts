@@ -25,7 +25,7 @@ it('pages through a timeline, retries the run, and posts a value', async () => {
   await tab.sees(/100 earlier steps.*2 of 3 done, 1 failed.*charge Took effect/, steps)
   await tab.sees('a question', tab.get('region', 'Input'))
   await tab.press('Earlier')
-  await tab.sees(/think Done Closure · \S+ m?s.*2 later steps/, steps)
+  await tab.sees(/think Done Callback · \S+ m?s.*2 later steps/, steps)
   await steps.locator('summary').first().click()
   await tab.sees('"said": "<b>0</b>"', steps)
 
@@ -73,7 +73,7 @@ it('shows a queued run with its key and its reason, and cancels it', async () =>
   const tab = await open(await serve(watched), 'workflows/order?state=queued')
   await tab.sees(/second Queued <b>acme/)
   await tab.get('link', 'second').click()
-  await tab.sees(/is queued, because key .*acme.* has all the places that perKey allows/)
+  await tab.sees(/is queued, because key .*acme.* is using all the concurrency slots that perKey allows/)
   await tab.press('Cancel run')
   await tab.confirm('Cancel run')
   expect((await order.outcome('second')).state).toBe('cancelled')

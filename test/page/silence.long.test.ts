@@ -206,7 +206,7 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await send('typo')
     await tab.sees('The change is not confirmed')
     await send('right')
-    await tab.sees('An earlier try with another text may be enqueued too')
+    await tab.sees('An earlier request with a different payload may also have been enqueued')
     expect((await Array.fromAsync(queue.peek())).map(({ payload }) => payload)).toEqual(['first', 'typo', 'right'])
 
     await tab.go('queues/pay')
@@ -263,7 +263,7 @@ it('an outage of PostgreSQL in the middle of "Send back all" is told, and a seco
   })
   await tab.press('Send back all')
   await tab.confirm('Send back 250 dead letters')
-  await tab.sees('The store cannot be reached. Sent back 200 of 250 dead letters. The last step is not confirmed')
+  await tab.sees('The store cannot be reached. Sent back 200 of 250 dead letters. The last request was not confirmed')
 
   await network.accept()
   await tab.sees('50 dead letters', tab.get('region', 'In “refused”').locator('.card-head'))

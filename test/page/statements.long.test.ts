@@ -94,7 +94,7 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await until('the dashboard reaches the store', () => watched.queues().catch(() => false))
     await tab.confirm('Send message')
     await tab.sees(
-      'The queue has had a message “known” already. That may be your earlier try, or another',
+      'The queue has had a message “known” already. That may be from your earlier request, or it may be another',
       tab.get('dialog'),
     )
     expect(await tab.get('textbox', 'Payload, as JSON').inputValue()).toBe('"new"')

@@ -212,10 +212,12 @@ describe('a queue', () => {
     const working = queue.work(() => end.promise, { signal: stop.signal })
     onTestFinished(async () => void (await Promise.all([end.open(), stop.abort(), working])))
     const tab = await open(await serve(watched), 'queues/orders/messages/a')
-    await tab.sees('has been with')
+    await tab.sees('has been held by')
     await tab.press('Cancel')
     await tab.confirm('Cancel message')
-    await tab.sees(/was cancelled .* A handler that had begun, and ignores its signal, may still be running/)
+    await tab.sees(
+      /was cancelled .* If its handler had already started and ignores its abort signal, the handler may still be running/,
+    )
   })
 
   it('counts its routed letters in the tab too, and says when one is purged', async () => {

@@ -158,7 +158,7 @@ describe('one queue', () => {
         },
         { interval: 500 },
       )
-      .toMatch('Message "hung" has been with "billing-1"')
+      .toMatch('Message "hung" has been held by "billing-1"')
     await tab.press('Retry message')
     await tab.confirm('Abort and run again')
     await tab.sees('was taken from its handler')
@@ -192,7 +192,7 @@ describe('one message', () => {
     expect(await stateOf('later-1')).toBe('ready')
 
     await tab.go('queues/orders/messages/held-1')
-    await tab.sees('has been with packer-1')
+    await tab.sees('has been held by packer-1')
     await tab.press('Retry')
     await tab.confirm('Abort and run again')
     await tab.sees('was taken from its handler')

@@ -13,7 +13,7 @@ import { exactOperand, milliseconds, wholeNumber } from '../values.ts'
 
 /** Commander cannot pass `null` on. */
 export const NONE = 'none'
-const LASTS = 'This stays through restarts, until a deploy changes the same setting in the code.'
+const LASTS = 'This change survives restarts, until a deploy changes the same setting in the code.'
 
 export type Limit = number | typeof NONE
 
@@ -43,16 +43,18 @@ export function addConfigure(program: Command): void {
     .option('--max-length <number|none>', 'the maximum number of messages in the queue', limit)
     .option('--max-bytes <number|none>', 'the maximum size of the queue in bytes', limit)
     .addOption(new Option('--when-full <policy>', 'what a full queue does').choices(['reject', 'dropOldest']))
-    .option('--max-claimed <number|none>', 'the most claimed messages, in all processes', limit)
-    .option('--max-running <number|none>', 'the most runs of a workflow that run at once', limit)
-    .option('--per-key <number|none>', 'the most claimed messages of one key', limit)
+    .option('--max-claimed <number|none>', 'the maximum number of claimed messages, across all processes', limit)
+    .option('--max-running <number|none>', 'the maximum number of concurrent runs of a workflow', limit)
+    .option('--per-key <number|none>', 'the maximum number of claimed messages per key', limit)
     .option('--max-key-length <number|none>', 'the maximum number of messages of one key', limit)
-    .option('--rate <number/time|none>', 'the most messages that start in a time: 100/s, 5/10min', rate)
+    .option('--rate <number/time|none>', 'the rate limit for starting messages, such as 100/s, 5/10min', rate)
     .option('--history <time|none>', 'how long to keep finished messages; none deletes them', time)
-    .option('--max-history <number>', 'the most finished messages to keep', wholeNumber(1))
-    .option('--max-history-bytes <number|none>', 'the most bytes of finished messages to keep', limit)
+    .option('--max-history <number>', 'the maximum number of finished messages to keep', wholeNumber(1))
+    .option('--max-history-bytes <number|none>', 'the maximum total size of the finished messages to keep', limit)
     .option('--keep-dead <time|none>', 'how long to keep dead letters; none keeps them for ever', time)
-    .option('--max-dead <number|none>', 'the most dead letters to keep', (text) => (text === '0' ? 0 : limit(text)))
+    .option('--max-dead <number|none>', 'the maximum number of dead letters to keep', (text) =>
+      text === '0' ? 0 : limit(text),
+    )
     .option(...YES)
     .action((url, name, json, options) =>
       onMessageOrRun(

@@ -8,9 +8,9 @@ import { onBackend, URLS } from '../store.ts'
 
 const LEFT_BEHIND: Readonly<Record<keyof CopyReport['leftBehind'], string>> = {
   ephemeral: 'Ephemeral queues, with their messages',
-  outcomes: 'The results of finished messages, whose ids are free again',
+  outcomes: 'The results of finished messages, so their ids can be enqueued again',
   history: 'The history of finished messages',
-  rates: 'The starts that count for a rate',
+  rates: 'The recent message starts that count towards a rate limit',
 }
 const ALWAYS_LEFT = [
   '- The totals and cooldowns of all queues',
@@ -23,7 +23,7 @@ export function addCopy(program: Command): void {
     .command('copy')
     .description('copy all queues, schedules and runs of a stopped service to another store')
     .argument('<from>', `the source: ${URLS.replace(/, (\S+) or etcd:.*/, ' or $1')}`)
-    .argument('<to>', 'the target, which has no other messages')
+    .argument('<to>', 'the target store, which must not contain other messages')
     .option('--json', 'print JSON')
     .action((from: string, to: string, options: OutputOptions) =>
       onBackend(from, async (source) => {

@@ -12,7 +12,7 @@ const DELETED = {
   deleting: 'will be deleted by a worker of the workflow.',
   open: 'has not ended, and stays. Cancel it first.',
   child: 'stays, because a retry of its parent would repeat its finished steps. Delete the parent first.',
-  changed: 'has changed since the question. Nothing was deleted.',
+  changed: 'changed while the confirmation prompt was open. Nothing was deleted.',
   unknown: 'is unknown.',
 }
 

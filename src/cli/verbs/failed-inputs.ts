@@ -12,7 +12,7 @@ import { wholeNumber } from '../values.ts'
 import { workflowNamed } from './runs.ts'
 
 export function addFailedInputs(program: Command): void {
-  verb(program, 'failed-inputs', 'show the failed inputs of a map by error, with their values')
+  verb(program, 'failed-inputs', 'show the failed inputs of a map step, grouped by error')
     .argument('<workflow>')
     .argument('<id>', 'the run')
     .argument('<step>', 'the name of the map')

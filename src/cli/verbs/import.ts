@@ -25,7 +25,7 @@ const LINE_MISTAKES: readonly Mistake[] = [
   [/^```/, 'Remove the Markdown code fences'],
   ...MISTAKES,
   [/^[{[]$|}\s*,?\s*{/, 'Put each value on a line of its own, as `jq -c .` does'],
-  [/,$/, 'No comma may end a line'],
+  [/,$/, 'Remove the comma at the end of the line'],
   [/^[^{]*[,;\t]/, 'It looks like CSV. Convert it to JSON Lines'],
 ]
 
@@ -128,9 +128,9 @@ class Import {
     const from = `--from-line ${this.#nextLine}`
     const hasBegun = this.#nextLine > (this.#options.fromLine ?? 1)
     if (this.#doubtUntil === undefined)
-      return hasBegun ? `. No ${this.#unit} from ${this.#nextLine} on is stored. Go on with ${from}` : ''
+      return hasBegun ? `. No ${this.#unit} from ${this.#nextLine} on is stored. Continue with ${from}` : ''
     const ids = this.#options.idField === undefined ? ` --id ${shellWord(this.#idPrefix)}` : ''
-    return `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Go on with ${from}${ids}, which skips a stored id`
+    return `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Continue with ${from}${ids}, which skips the ids that are already stored`
   }
 
   #entryOf({ number, text }: Line): Entry<Encoded> {

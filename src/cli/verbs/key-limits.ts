@@ -35,7 +35,7 @@ export function addKeyLimits(program: Command): void {
     .option('--rate <number|none>', 'replaces rate.limit for this key; perMs stays', limit)
     .option('--rate-limit <name=number|none>', 'replaces the limit of a rateLimit: api=100', namedLimit)
     .addOption(new Option('--clear', 'delete all limits of this key').conflicts(['concurrency', 'rate', 'rateLimit']))
-    .option('--limit <number>', 'the most keys to list', wholeNumber(1), 100)
+    .option('--limit <number>', 'the maximum number of keys to list', wholeNumber(1), 100)
     .action((url, name, options) =>
       onMessageOrRun(
         url,

@@ -18,7 +18,7 @@ interface LimitOptions extends OutputOptions {
 export function addLimit(program: Command): void {
   verb(program, 'limit', 'show a shared rateLimit, or end its cooldown')
     .argument('<name>', 'the name that the rateLimit has in your code')
-    .option('--key <key>', 'a key that its by() returns; write an array as JSON without spaces')
+    .option('--key <key>', 'a key that the by() of the rateLimit returns; write an array as JSON without spaces')
     .option('--resume', 'end the cooldown of a RetryAfter. Workers resume within 2 s')
     .action((url, name, options) => onBackend(url, (backend) => showLimit(backend, name, options)))
 }

@@ -24,7 +24,8 @@ export function addPurge(program: Command): void {
 
 function moreStates(text: string, before: readonly PurgeState[] = []): PurgeState[] {
   const given = text.split(',').map((state) => state.trim() as PurgeState)
-  if (!given.every((state) => STATES.includes(state))) throw new InvalidArgumentError(`Choose of ${STATES.join(', ')}.`)
+  if (!given.every((state) => STATES.includes(state)))
+    throw new InvalidArgumentError(`Choose from ${STATES.join(', ')}.`)
   return STATES.filter((state) => given.includes(state) || before.includes(state))
 }
 
@@ -34,7 +35,8 @@ async function purge(opened: OpenedQueue, options: PurgeOptions): Promise<void> 
   await (key === undefined ? purgeAll(queue, states, options) : purgeKey(queue, key, states, options))
   if (json || process.exitCode || !states.includes('dead')) return
   const routed = await describeRouted(opened, { url, purge: true, ...(key !== undefined && { key }) })
-  if (routed) process.stdout.write(`\nThese routed letters stay.\n\n${routed}\n`)
+  if (routed)
+    process.stdout.write(`\nThese dead letters were routed to another queue, and are not purged.\n\n${routed}\n`)
 }
 
 async function purgeAll(queue: Queue, states: readonly PurgeState[], options: PurgeOptions): Promise<void> {
@@ -44,7 +46,7 @@ async function purgeAll(queue: Queue, states: readonly PurgeState[], options: Pu
   const counted = `${states.map((state) => `${stats[state]} ${state}`).join(' and ')} messages of ${shellWord(queue.name)}`
   if (count === 0) return print({ ...found, purged: 0 }, options, () => `Nothing to purge: ${counted}.`)
   const letters = options.yes ? '' : await warnOfLetters(queue, states)
-  if (!(await mayGoOn(`purge ${counted}${letters}, and those that come meanwhile`, options))) return
+  if (!(await mayGoOn(`purge ${counted}${letters}, and any that arrive in the meantime`, options))) return
   const purged = await queue.purge({ state: states })
   print({ ...found, purged }, options, () => `${purged} purged, of ${counted}.`)
 }
@@ -59,12 +61,12 @@ async function purgeKey(
   const chosen = `the ${states.join(' and ')} ${ofKey}`
   if (!options.yes) {
     const counts = await Promise.all(states.map(async (state) => `${await countKey(queue, key, state)} ${state}`))
-    if (!(await mayGoOn(`purge ${counts.join(' and ')} ${ofKey}, and those that come meanwhile`, options))) return
+    if (!(await mayGoOn(`purge ${counts.join(' and ')} ${ofKey}, and any that arrive in the meantime`, options))) return
   }
   const purged = await queue.purge({ key, state: states })
   const note = states.includes('claimed')
     ? ''
-    : '\nA claimed message of the key stays, and can come back if its call fails. Then purge again.'
+    : '\nClaimed messages of this key are not purged, and return to the queue if their handler fails. In that case, purge again.'
   print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.${note}`)
 }
 

@@ -34,7 +34,7 @@ async function removeQueue(backend: Backend, name: string, options: RemoveOption
   const held = STATES.reduce((sum, state) => sum + stats[state], 0)
   if (held > 0 && !force) throw new NotEmptyError(name)
   const letters = options.yes ? '' : await warnOfLetters(queue, STATES)
-  const content = force ? `, its ${count(held, 'message')}${letters}, and those that come meanwhile` : ''
+  const content = force ? `, its ${count(held, 'message')}${letters}, and any that arrive in the meantime` : ''
   if (!(await mayGoOn(`remove ${shellWord(name)}${content}`, options))) return
   const purged = await queue.remove({ force })
   print({ queue: name, purged }, options, () => `Removed ${shellWord(name)}, with ${count(purged, 'message')}.`)

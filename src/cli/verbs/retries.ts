@@ -34,7 +34,7 @@ const RUN = { end: 'ready', verb: 'run', field: 'ran', done: 'made ready' } as c
 const GIVE_UP = { end: 'dead', verb: 'give up', field: 'gaveUp', done: 'given up, and kept as dead letters' } as const
 
 export function addRetries(program: Command): void {
-  const description = 'show the messages that wait for a retry by error, run them now or give them up'
+  const description = 'show pending retries grouped by error, run them now, or dead-letter them'
   withChoice(queueVerb(program, 'retries', description))
     .addOption(new Option('--run', 'make them ready now').conflicts('giveUp'))
     .option('--give-up', 'make them dead letters')
@@ -59,7 +59,7 @@ async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<vo
   if (!(await mayGoOn(`${action.verb} ${found.count} of the retries of ${shellWord(queue.name)}`, options))) return
   const confirmed = { retries: chosen.retries, choice: options, endedRetriesTotal }
   const { count: changed } = await endChosenRetries(scan, confirmed, action.end)
-  const gone = changed < found.count ? ` The other ${found.count - changed} had moved on meanwhile.` : ''
+  const gone = changed < found.count ? ` The other ${found.count - changed} had changed state in the meantime.` : ''
   const missed = options.giveUp && !gone ? await describeMissed(scan, options) : ''
   const pauses = options.run && changed > 0 ? await describePauses(opened, options.url, options.key) : ''
   print({ ...found, [action.field]: changed }, options, () => `\n${changed} ${action.done}.${gone}${missed}${pauses}`)

@@ -18,17 +18,17 @@ type Change = (schedules: Schedules, name: string, options: OutputOptions) => Pr
 
 const CHANGES: readonly (readonly [verb: string, summary: string, change: Change])[] = [
   ['run-now', 'send the message of a schedule now', runNow],
-  ['pause-schedule', 'stop the slots of a schedule, also across deploys', pause],
-  ['resume-schedule', 'resume a paused schedule from its next slot', resume],
+  ['pause-schedule', 'pause a schedule; the pause survives deploys', pause],
+  ['resume-schedule', 'resume a paused schedule from its next occurrence', resume],
 ]
 
 export function addSchedules(program: Command): void {
-  verb(program, 'schedules', 'show each schedule with its last and its next slot').action((url, options) =>
+  verb(program, 'schedules', 'show each schedule with its last and its next occurrence').action((url, options) =>
     onBackend(url, (backend) => schedules(backend, options)),
   )
   for (const [word, summary, change] of CHANGES)
     verb(program, word, summary)
-      .argument('<schedules>', 'the name of its Schedules')
+      .argument('<schedules>', 'the name that was passed to new Schedules')
       .argument('<name>')
       .action((url, owner, name, options) =>
         onBackend(url, async (backend) => change(await schedulesOf(backend, owner), name, options)),
@@ -66,7 +66,7 @@ function noteOf({ nextAt, lastError, pausedAt, skipsFor, hasNoWorker }: Listed):
   if (hasNoWorker) return 'no worker sends it'
   if (lastError !== undefined) return `last error: ${cut(lastError)}`
   if (nextAt < Date.now()) return 'overdue'
-  return skipsFor ? `skips its slots until ${shellWord(skipsFor.id)} has ended` : ''
+  return skipsFor ? `skips its occurrences until ${shellWord(skipsFor.id)} has ended` : ''
 }
 
 async function schedulesOf(backend: Backend, owner: string): Promise<Schedules> {
@@ -80,15 +80,19 @@ async function schedulesOf(backend: Backend, owner: string): Promise<Schedules> 
 
 async function pause(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
   await schedules.pause(name)
-  print({ paused: true }, options, () => `Paused ${shellWord(name)}. It sends no slot until resume-schedule.`)
+  print(
+    { paused: true },
+    options,
+    () => `Paused ${shellWord(name)}. It skips every occurrence until you run resume-schedule.`,
+  )
 }
 
 async function resume(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
   await schedules.resume(name)
-  print({ paused: false }, options, () => `Resumed ${shellWord(name)}. It goes on with its next slot.`)
+  print({ paused: false }, options, () => `Resumed ${shellWord(name)}. It continues with its next occurrence.`)
 }
 
 async function runNow(schedules: Schedules, name: string, options: OutputOptions): Promise<void> {
   const sent = await schedules.runNow(name)
-  print(sent, options, () => `Sent ${shellWord(sent.id)}. The slots of the schedule stay as they are.`)
+  print(sent, options, () => `Sent ${shellWord(sent.id)}. The regular occurrences of the schedule are not affected.`)
 }

@@ -7,7 +7,7 @@ import { isTransformed, type Origin } from '../../contract/reserved/origin.ts'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import { ago } from '../words.ts'
 
-const SEND_BACK = 'Repair the cause, then send it back.'
+const SEND_BACK = 'Fix the cause, then send the dead letter back.'
 const TRANSFORMED =
   "A schema or a codec has changed this payload. A new payload must be the schema's input, as the producer enqueues it."
 
@@ -26,7 +26,10 @@ export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<A
   const reason = `has failed in ${placeOf(origin)}: ${origin.reason}`
   if (origin.part === undefined)
     return { reason, remedy: { text: SEND_BACK, action: { verb: 'send-back', queue: origin.queue, id, from } } }
-  return { reason, remedy: { text: 'Repair the row, and import it again. Only a whole message can go back.' } }
+  return {
+    reason,
+    remedy: { text: 'Fix the row, and import it again. A row is only a part of a message, so it cannot be sent back.' },
+  }
 }
 
 /** Advises on a message that has left its home for the holder `from`. */

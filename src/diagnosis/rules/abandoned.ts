@@ -6,7 +6,8 @@ import type { Sample } from '../evidence.ts'
 import { type Trend, trafficBetween } from '../trend.ts'
 import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.ts'
 
-export const START_WORKER = 'Start a worker for this queue, or check that yours uses this store and this name.'
+export const START_WORKER =
+  'Start a worker for this queue, or check that your worker uses this store and this queue name.'
 
 /** All that one sample can show. A worker that waits for its `rateLimit` looks the same. */
 export function seemsAbandoned({ claimed, oldestReadyAgeMs }: QueueStats): boolean {

@@ -16,7 +16,8 @@ import { isStalledByOutage } from './outage.ts'
 /** Random arrivals vary by the root of their number. A lull within this many deviations does not mean that a backlog shrinks. */
 const DEVIATIONS = 3
 /** The store cannot see the limits inside a worker. */
-const UNLESS_LIMITED = 'That will not help if they wait for a rateLimit or a quota, which publishReports shows.'
+const UNLESS_LIMITED =
+  'That will not help if the workers are waiting for a rateLimit or a quota. Enable publishReports to find out.'
 
 export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend: whole } = facts

@@ -19,7 +19,7 @@ export function brokenWorker(facts: Facts): Finding | undefined {
   )
   const [noun, target] = broken.length > 1 ? ['workers', 'those workers'] : ['worker', 'that worker']
   const trouble = `All calls of ${noun} ${names} have failed for ${age(first.since, now)}, while other workers succeed.`
-  const fix = `Stop ${target}, which loses no message. Check the host, the network and the configuration.`
+  const fix = `Stop ${target}. No message is lost by that. Check the host, the network and the configuration.`
   if (!findMassFailure(facts) || !isOfFewWorkers(facts))
     return {
       code: 'failing',

@@ -74,7 +74,7 @@ export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
 
 /** A sentence to append to a remedy, if no listing can choose the messages that the finding counts. */
 export function listedAmong(state: 'ready' | 'claimed'): string {
-  return ` No list has only these messages: they stand among the ${state} ones.`
+  return ` These messages have no list of their own. Look for them among the ${state} ones.`
 }
 
 /** `configure` is both the method and the subcommand. */

@@ -36,7 +36,7 @@ export function storeNearlyFull(space: StoreSpace, parts: readonly Part[]): Find
     named.length > 0 &&
       `It holds ${named.map((part) => `about ${size(Math.min(part.bytes, usedBytes))} in ${describe(part)}`).join(', and ')}.`,
     messageBytes < (maxBytes - freeBytes) / 2 &&
-      'Most of the space holds no messages, but other data or stored results.',
+      'Most of the space is used by stored results or other data, not by messages.',
   ]
   const [largest] = named
   return {

@@ -24,9 +24,9 @@ export function stuck(facts: Facts): Finding | undefined {
   return {
     code: 'stuck',
     severity: stats.oldestReadyAgeMs >= 15 * MINUTE_MS ? 'alarm' : isSure || stats.ready > 0 ? 'warning' : 'note',
-    sentence: `Message ${describeName(id)} has been with ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest, facts)}${more}`,
+    sentence: `Message ${describeName(id)} has been held by ${describeName(consumer)} for ${age(claimedAt, now)}, ${quiet}.${partsOf(oldest, facts)}${more}`,
     remedy: {
-      text: `If its handler hangs, ${ifHung}.${forBacklog} To abort this one call, retry the message, which counts no attempt.${more && listedAmong('claimed')}`,
+      text: `If its handler hangs, ${ifHung}.${forBacklog} To abort only this call, retry the message. That does not use an attempt.${more && listedAmong('claimed')}`,
       action: { verb: 'retry', queue, id, expect: { state: 'claimed', at: claimedAt } },
     },
   }

@@ -55,13 +55,13 @@ function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words 
   const sentences = list.count === 1 ? [ofLargest, waiting] : [ofAll, waiting, ofLargest]
   const text = looksLikeBug(largest.error)
     ? cureOf(largest)
-    : 'Tell the owner of a failing key. Its messages go on when its service is back.'
+    : 'Tell the owner of a failing key. The messages of that key continue when its service recovers.'
   return {
     sentence: [...sentences, describeCause(largest)].join('. '),
     remedy:
       list.count === 1 && settings.perKey
         ? {
-            text: `${text} To probe now, resume the key.`,
+            text: `${text} To test the service now, resume the key.`,
             action: { verb: 'resume', queue, key: largest.key, keepPause: true },
           }
         : { text },

@@ -30,7 +30,10 @@ export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
     (what: string) =>
     (error: unknown): Finding => ({ ...unreadable(what, error), isOfStore: true })
   const findings = await Promise.all([
-    hasUnfinishedCopy(backend).then((isHalf) => isHalf && UNFINISHED_COPY, unread('The mark of an unfinished copy')),
+    hasUnfinishedCopy(backend).then(
+      (isHalf) => isHalf && UNFINISHED_COPY,
+      unread('The marker of an unfinished millrace copy'),
+    ),
     findInSpace(backend).catch(unread('The limits of the store')),
   ])
   return findings.flatMap((each) => each || [])

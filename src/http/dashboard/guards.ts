@@ -42,7 +42,7 @@ export function checkHost({ headers }: Head, allowHosts: readonly string[]): voi
   const fits = (allowed: string) => (allowed.startsWith('*') ? host.endsWith(allowed.slice(1)) : host === allowed)
   if (isIP(host.replace(/^\[(.*)]$/, '$1'))) return
   if (['localhost', '*.localhost', ...allowHosts].some((allowed) => fits(allowed.toLowerCase()))) return
-  const wayOut = 'Add it to allowHosts, or give millrace serve --allow-host'
+  const wayOut = 'Add it to allowHosts, or pass --allow-host to millrace serve'
   throw new Refusal('FORBIDDEN', `this server does not answer for the host ${describeValue(host)}. ${wayOut}`)
 }
 
@@ -59,7 +59,7 @@ export function checkSite({ headers }: Head, allowOrigins: readonly string[]): v
   const isOwnPage = page === undefined || (URL.canParse(page) && new URL(page).host === host.toLowerCase())
   if (site === undefined ? isOwnPage : site === 'same-origin' || site === 'none') return
   const ofProxy =
-    site === undefined ? '. If a proxy stands in front of this server, it must pass the header Host on unchanged' : ''
+    site === undefined ? '. If this server is behind a proxy, the proxy must forward the Host header unchanged' : ''
   throw new Refusal(
     'FORBIDDEN',
     `a page from another origin cannot make changes unless allowOrigins names it${ofProxy}`,

@@ -26,7 +26,7 @@ export function locationOf(handed: string, original: string | undefined, basePat
   // A rewrite of the application may have added the base.
   const below = [whole, seen].find(({ pathname }) => `${pathname}/`.startsWith(`${base}/`))
   if (below) return { url: whole.href, path: below.pathname.slice(base.length) || '/' }
-  const wayOut = 'Leave basePath out if your framework takes it off the path'
+  const wayOut = 'Omit basePath if your framework strips that prefix from the request path'
   throw new Refusal('NOT_FOUND', `the path does not begin with the basePath ${describeValue(base)}. ${wayOut}`)
 }
 

@@ -48,7 +48,8 @@ export function requestOf({ url: href, method, headers: given }: Pick<Request, '
   const url = new URL(href)
   checkEscapes(url)
   // The error of `Request` would show the password.
-  if (url.username || url.password) throw new Refusal('INVALID_OPTION', 'send a user and a password as a header')
+  if (url.username || url.password)
+    throw new Refusal('INVALID_OPTION', 'send the user name and the password in a header, not in the URL')
   const request = new Request(href, { method, headers: [...given] })
   const { headers } = request
   // A key has no spaces, so each was a `+` that the client has not escaped.

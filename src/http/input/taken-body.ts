@@ -18,7 +18,10 @@ export function restoreBody({ takenBody, headers }: Transport): Buffer {
   if (headers['content-length'] === '0') return Buffer.alloc(0)
   // A parser of forms makes nonsense of JSON, and curl calls each body a form.
   if (value === undefined || !/json/i.test(headers['content-type'] ?? ''))
-    throw new Refusal('UNSUPPORTED', `the application has read this body, and has not kept it as JSON. ${WAY_OUT}`)
+    throw new Refusal(
+      'UNSUPPORTED',
+      `a middleware of the application has already consumed this body, and has not kept it as JSON. ${WAY_OUT}`,
+    )
   return Buffer.from(stringify(value))
 }
 

@@ -135,7 +135,7 @@ export class FetchTransport implements Transport {
 
   cut(): void {
     this.flush()
-    if (!this.#isOver) this.#body?.error(new Error('Millrace has cut this response short'))
+    if (!this.#isOver) this.#body?.error(new Error('Millrace aborted this response before it was complete'))
     this.#finish()
     this.#leave()
   }

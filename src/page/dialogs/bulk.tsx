@@ -24,7 +24,7 @@ import { GoneHome, Way } from './letter.tsx'
 const REQUEUE = {
   route: 'requeue-dead',
   look: 'primary',
-  effect: 'Each begins anew with attempt 1. Fix the cause first, or they die again.',
+  effect: 'Each message restarts with attempt 1. Fix the cause first, or the messages will fail again.',
 }
 const VERBS = {
   requeue: { ...REQUEUE, name: 'Requeue', doing: 'Requeueing', done: 'Requeued' },
@@ -103,10 +103,11 @@ function describeEnd(done: string, changed: number, total: number, end: boolean 
   const part = `${done} ${count(changed)} of ${counted(total, 'dead letter')}.`
   if (end === false) return [`Stopped. ${part}`, 'note']
   if (end !== true) {
-    const doubt = end.isInDoubt ? ' The last step is not confirmed, and may have taken effect.' : ''
+    const doubt = end.isInDoubt ? ' The last request was not confirmed, but may have taken effect.' : ''
     return [`${sentence(end.message)} ${part}${doubt}`, 'alarm']
   }
-  if (changed < total) return [`${part} ${describeLeft(left) || 'The others have changed since the count.'}`, 'warning']
+  if (changed < total)
+    return [`${part} ${describeLeft(left) || 'The others changed after they were counted.'}`, 'warning']
   return [`${done} ${counted(changed, 'dead letter')}.`, 'good']
 }
 
@@ -141,7 +142,7 @@ function BulkDialog(job: Job) {
         </p>
       )}
       {phase.name === 'counted' && total === 0 && (
-        <p role="alert">No letter that this page has shown matches any more. Nothing changed.</p>
+        <p role="alert">None of the dead letters that this page showed still matches. Nothing changed.</p>
       )}
       {isAsking && (
         <p>
@@ -211,7 +212,7 @@ function RateField({ total, perSecond = 0, setPerSecond }: RateProps) {
       <p id="rate-hint" class="hint">
         {perSecond > 0
           ? `This takes about ${duration((total / perSecond) * 1000)}.`
-          : 'A rate spares a service that has just come back.'}
+          : 'Limit the rate to avoid overloading a service that has just recovered.'}
       </p>
     </div>
   )

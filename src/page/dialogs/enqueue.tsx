@@ -35,7 +35,9 @@ function newDraft() {
 }
 
 function describeDuplicate(id: string, wasTried: boolean): string {
-  const doubt = wasTried ? ' That may be your earlier try, or another message: look it up by its id.' : ''
+  const doubt = wasTried
+    ? ' That may be from your earlier request, or it may be another message: look it up by its id.'
+    : ''
   return `The queue has had a message ${quoted(id)} already.${doubt} Nothing changed.`
 }
 
@@ -69,12 +71,15 @@ function EnqueueDialog({ queue }: { queue: string }) {
     if (status === 'duplicate' && typedId) return describeDuplicate(id, [...tries.values()].includes(id))
     notify(
       status === 'duplicate'
-        ? ['Your earlier try has enqueued the message. Nothing changed.', 'warning']
+        ? ['Your earlier request already enqueued the message. Nothing changed.', 'warning']
         : [`Message ${quoted(id)} is enqueued.`, 'good'],
     )
     const others = [...tries.values()].filter((other) => other !== id).map((other) => quoted(other))
     if (others.length > 0)
-      notify([`An earlier try with another text may be enqueued too: ${others.join(', ')}.`, 'warning'])
+      notify([
+        `An earlier request with a different payload may also have been enqueued: ${others.join(', ')}.`,
+        'warning',
+      ])
     drafts.delete(queue)
     goTo(links.message(queue, id))
     return undefined
@@ -123,7 +128,8 @@ function EnqueueDialog({ queue }: { queue: string }) {
       <DropWarning queue={queue} />
       {problem}
       <p class="hint">
-        The dashboard checks no schema. If two people send the same id, the queue keeps only the first.
+        The dashboard does not validate the payload against a schema. If two people send the same id, the queue keeps
+        only the first.
       </p>
     </Dialog>
   )

@@ -103,8 +103,9 @@ function LetterDialog(letter: Letter) {
       )}
       {problem}
       <p class="hint">
-        The message keeps its id, key, priority and headers, and begins anew with attempt 1.
-        {payload && ' It loses its old payload and its cursor. The dashboard checks no schema.'}
+        The message keeps its id, key, priority and headers, and restarts with attempt 1.
+        {payload &&
+          ' It loses its old payload and its cursor. The dashboard does not validate the payload against a schema.'}
       </p>
     </Dialog>
   )
@@ -115,7 +116,7 @@ function findDoubt({ origin, payload, headers }: Letter): string | undefined {
   const advice = 'Write the payload as its producer would enqueue it.'
   if (isTransformed({ headers })) return `A schema or a codec has changed this payload. ${advice}`
   if (!origin || !payload || payload.format === 'json') return undefined
-  return `This text may have the format of the codec of the queue that holds the letter. ${advice}`
+  return `This text may be encoded with the codec of the dead-letter queue, not of the original queue. ${advice}`
 }
 
 function editable({ format, text }: Content): string {
@@ -131,7 +132,7 @@ async function requeue(
   const selection = { ids: [id], from: origin && queue, diedUntil, create: isHomeGone }
   const body = json === undefined ? selection : withJson({ ...selection, hasPayload: true }, 'payload', json)
   const { count, left = [], warning } = await post<DeadStep>(urlOf(['queues', home.queue, 'requeue-dead']), body)
-  if (count === 0) return describeLeft(left) || 'This letter was requeued or purged meanwhile. Nothing changed.'
+  if (count === 0) return describeLeft(left) || 'This dead letter was requeued or purged meanwhile. Nothing changed.'
   notify([`Message ${quoted(home.id)} is back in ${quoted(queueTitle(home.queue))}, with attempt 1.`, 'good'])
   if (warning) notify([sentence(warning), 'warning'])
   if (origin) goTo(links.message(origin.queue, origin.id))

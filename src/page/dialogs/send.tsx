@@ -105,7 +105,7 @@ function Wait({ verb, workflow, id, instance, step: stepName, names }: ValueActi
         </p>
       ) : (
         <p>
-          Only the first value counts. Millrace does not check its type, so see what the workflow does with the result
+          Only the first value is used. Millrace does not check its type, so see what the workflow does with the result
           of <code>{verb === 'send' ? 'run.waitFor()' : 'run.receive()'}</code>.
         </p>
       )}

@@ -50,7 +50,7 @@ export function Stored({ content: { format, text, bytes, isCut } }: { content: C
   return (
     <>
       <Code text={text} isJson={format === 'json'} />
-      {isCut && <p class="card-note">This is only the beginning of {size(bytes)}.</p>}
+      {isCut && <p class="card-note">This is only the beginning of {size(bytes)}. The rest is not shown.</p>}
     </>
   )
 }

@@ -22,7 +22,7 @@ export function KeyLimitsCard({ path }: { path: readonly string[] }): JSX.Elemen
   return (
     <Card
       title={TITLE}
-      hint={data.next && !key ? `The first ${ROWS} keys` : 'They replace the limits of all keys'}
+      hint={data.next && !key ? `The first ${ROWS} keys` : 'These limits override the per-key defaults'}
       tools={<SearchField label="Limits of key" value={key} button="Show" onSearch={setKey} />}
     >
       {key ? <OneKey url={urlOf(path, { key })} /> : <Rows {...data} />}

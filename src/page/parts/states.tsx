@@ -84,7 +84,8 @@ function Loading() {
 function Stale({ at }: { at: number }) {
   return (
     <p class="card-note stale" role="status">
-      Out of date: the store has changed since {timeOfDay(at)}. This is costly to read, so it follows late.
+      Out of date: the store has changed since {timeOfDay(at)}. This view is expensive to load, so it refreshes less
+      often.
     </p>
   )
 }

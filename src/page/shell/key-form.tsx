@@ -35,7 +35,7 @@ export function KeyForm() {
       </label>
       {isWrong && (
         <p class="hint invalid" role="alert">
-          The server has refused the key. It may have started again with a new one.
+          The server has refused the key. The server may have restarted with a new key.
         </p>
       )}
       <button type="submit" class="button primary">

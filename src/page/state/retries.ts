@@ -91,7 +91,7 @@ export async function endRetries(queue: string, end: RetryEnd, listed: Listed): 
     }
     const gone =
       changed < total ? ` The other ${count(total - changed)} were running, had ended, or had another error.` : ''
-    const left = hasOthers ? ' Those with another error stay in the tab Retries.' : ''
+    const left = hasOthers ? ' Messages with a different error stay in the Retries tab.' : ''
     const missed = end === 'dead' && changed === total ? await describeMissed(queue, error) : ''
     const text = changed > 0 ? describe() + gone + missed + left : `${GONE} Nothing changed.`
     notify([text, changed === total && deleted === 0 && !missed ? 'good' : 'warning'])

@@ -4,7 +4,7 @@ import { queueTitle, quoted } from './names.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
-export const UNREAD_HOLDERS = 'Not all routed dead letters were read yet.'
+export const UNREAD_HOLDERS = 'The dead letters that were routed to other queues have not all been read yet.'
 
 /** Returns the id that the user knows. */
 export function nameOfMessage({ id, origin }: { id: string; origin?: Message['origin'] }): string {

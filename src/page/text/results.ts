@@ -11,9 +11,9 @@ type ReplyOf<Verb extends 'send' | 'cancel' | 'delete'> = Awaited<ReturnType<Wor
 export const retried = (subject: string): Record<RetryReply, Label> => ({
   ready: [`${subject} was ready already, and waits for a worker. Nothing changed.`, 'warning'],
   promoted: [`${subject} is no longer delayed, and is ready now.`, 'good'],
-  requeued: [`${subject} is requeued, and begins anew with attempt 1.`, 'good'],
+  requeued: [`${subject} is requeued, and restarts with attempt 1.`, 'good'],
   reclaimed: [`${subject} was taken from its handler, and is ready again. No attempt was counted.`, 'good'],
-  changed: [`${subject} has moved on since this page showed it. Nothing changed.`, 'warning'],
+  changed: [`${subject} has changed state since this page showed it. Nothing changed.`, 'warning'],
   ...missing(subject),
 })
 
@@ -31,7 +31,7 @@ export const runCancelled = (subject: string): Record<ReplyOf<'cancel'> | 'block
 })
 
 export const runDeleted = (subject: string): Record<ReplyOf<'delete'> | 'changed', Label> => ({
-  deleting: [`${subject} goes as soon as a worker of its workflow has deleted it.`, 'good'],
+  deleting: [`${subject} will disappear as soon as a worker of its workflow has deleted it.`, 'good'],
   open: [`${subject} is running again. Nothing changed.`, 'warning'],
   child: [
     `${subject} stays, because a retry of its parent would repeat its finished steps. Delete the parent first. Nothing changed.`,
@@ -43,7 +43,10 @@ export const runDeleted = (subject: string): Record<ReplyOf<'delete'> | 'changed
 
 export const sent = (subject: string, name: string): Record<ReplyOf<'send'>, Label> => ({
   sent: [`${subject} has the value ${name} now.`, 'good'],
-  duplicate: [`${subject} has a value for this step already, and the first one counts. Nothing changed.`, 'warning'],
+  duplicate: [
+    `${subject} has a value for this step already, and only the first value is used. Nothing changed.`,
+    'warning',
+  ],
   finished: [`${subject} does not wait for this value any more. Nothing changed.`, 'warning'],
   unknown: missing(subject).unknown,
 })

@@ -58,7 +58,9 @@ export function troubleOf(schedule: Schedule, now: number): { label: Label; text
   if (lastError) return { label: ['Failing', 'alarm'], text: lastError }
   if (pausedAt === undefined && nextAt !== null && nextAt < now - OVERDUE_MS)
     return { label: ['Overdue', 'warning'], text: 'No worker has sent it yet.' }
-  return skipsFor && { label: ['Skipping', 'warning'], text: 'It skips its slots until its last run has ended.' }
+  return (
+    skipsFor && { label: ['Skipping', 'warning'], text: 'It skips its occurrences until its previous run has ended.' }
+  )
 }
 
 interface SchedulesProps {

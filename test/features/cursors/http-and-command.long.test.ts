@@ -88,7 +88,7 @@ it('the command says how far a file is across its deliveries, in each state', as
     expect(out).toContain(HOW_FAR)
     expect(out).not.toMatch(/cursor|partsDone/i)
   }
-  expect((await millrace('why', url, 'files', 'claimed')).out).toContain('waits out a RetryAfter in a lane')
+  expect((await millrace('why', url, 'files', 'claimed')).out).toContain('waits for a RetryAfter in a concurrency slot')
 })
 
 it('the routes say how far a file is in place of its stored cursor, unless they hide payloads', async () => {

@@ -18,7 +18,7 @@ it('a file shows how far it is, in each state', async () => {
   await importHalf(backend)
   const tab = await open(await serve(watched), 'queues/files')
   await tab.sees(HOW_FAR, tab.get('table', 'Claims'))
-  await tab.sees('waits out a RetryAfter in a lane')
+  await tab.sees('waits for a RetryAfter in a concurrency slot')
   for (const state of STATES) {
     await tab.go(`queues/files?state=${state}`)
     await tab.sees(HOW_FAR, tab.get('table', 'Messages'))

@@ -26,7 +26,7 @@ it('shows one banner whose error is text, hides what the error quotes, and lets 
 
   const tab = await open(await serve(watched, { hidePayloads: true }), 'queues/orders')
   const banners = tab.get('list', 'Findings').getByRole('listitem')
-  await tab.sees(/Step "charge" has waited out an outage .* Message "a" waits in a lane/, banners)
+  await tab.sees(/Step "charge" has waited out an outage .* Message "a" waits in a concurrency slot/, banners)
   await tab.sees(`Outage: ${MARKUP}, because of SyntaxError: (hidden)`, banners)
   await tab.sees(/charge .* outage/, tab.get('figure', 'Steps of Pipeline'))
   expect(await banners.count()).toBe(1)
@@ -34,7 +34,7 @@ it('shows one banner whose error is text, hides what the error quotes, and lets 
   expect([...(await tab.flaws(WIDE, 'light')), ...(await tab.flaws(NARROW, 'dark'))]).toEqual([])
 
   await tab.go('queues/orders/messages/a')
-  await tab.sees(/This message waits in a lane.*SyntaxError: \(hidden\)/)
+  await tab.sees(/This message waits in a concurrency slot.*SyntaxError: \(hidden\)/)
   expect(await tab.page.content()).not.toContain('secret')
 
   await tab.go('queues/orders')

@@ -17,7 +17,7 @@ it('a file that waits in its lanes again after a retry still shows the outage', 
     await pass(MINUTE)
     await queue.retry('m0')
     await pass(MINUTE)
-    expect(await queue.diagnose()).toMatchObject([{ sentence: expect.stringContaining('waits in a lane') }])
+    expect(await queue.diagnose()).toMatchObject([{ sentence: expect.stringContaining('waits in a concurrency slot') }])
   }))
 
 it('a service that hangs shows as an outage while the next calls hang', () =>

@@ -13,8 +13,8 @@ const HEAD = 'Step "charge" has waited out an outage for 2 min, and its messages
 const WORDS = {
   delay: 'is delayed until its next probe.',
   backlog: 'is delayed until its next probe.',
-  lane: 'waits in a lane of "w0".',
-  'lane, as parts': 'waits in a lane of "w0".',
+  lane: 'waits in a concurrency slot of "w0".',
+  'lane, as parts': 'waits in a concurrency slot of "w0".',
 }
 const idIn = ({ sentence }) => /Message "(\w+)"/.exec(sentence)?.[1]
 const byTurns = (n: number) => (n % 2 ? 'ben' : 'anna')
@@ -64,7 +64,7 @@ describe.each(Object.entries(PLACES))('in a %s', (place, setting) => {
 
 it.each([
   ['a probe', PLACES.backlog, 'm399', /^is delayed until its next probe/, 'retry'],
-  ['a stage', PLACES.lane, 'm5', /^waits in a lane/, undefined],
+  ['a stage', PLACES.lane, 'm5', /^waits in a concurrency slot/, undefined],
   ['busy lanes', PLACES.lane, 'm39', /^is ready, but an outage holds up/, undefined],
   [
     'the order of its key',

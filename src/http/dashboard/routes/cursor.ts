@@ -19,5 +19,8 @@ export function decodeCursor<Position>(listing: unknown, cursor: string): Positi
   } catch {
     // All bad cursors get the same error.
   }
-  throw new Refusal('INVALID_OPTION', 'after must come from the last answer to the same request, whole and unchanged')
+  throw new Refusal(
+    'INVALID_OPTION',
+    'after must be the cursor from the previous response to the same request, whole and unchanged',
+  )
 }

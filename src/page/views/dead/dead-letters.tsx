@@ -134,7 +134,7 @@ function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
       tools={mayMatch && <BulkButtons queue={queue} selection={{ ...selectionOf(text), diedUntil }} others={holders} />}
     >
       {searched < total && (
-        <p class="card-note">The groups count only these. A requeue or a purge counts all letters first.</p>
+        <p class="card-note">The groups count only these. Before a requeue or a purge, all dead letters are counted.</p>
       )}
       {groups.length === 0 && <Empty icon="search" title="No error matches" />}
       <ul class="groups">
@@ -145,7 +145,9 @@ function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
         ))}
       </ul>
       {ungrouped && (
-        <p class="card-note">Rarer errors have {counted(ungrouped, 'more letter')}. The filter finds them.</p>
+        <p class="card-note">
+          Not shown: {counted(ungrouped, 'more dead letter')} with rarer errors. Use the filter to find them.
+        </p>
       )}
     </Card>
   )

@@ -28,7 +28,9 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
       hint={`${isCut ? 'at least ' : ''}${counted(count, areRows ? 'row' : 'dead letter')}`}
       tools={!areRows && <BulkButtons queue={origin} selection={{ ...selectionOf(text), ...seen }} others={others} />}
     >
-      {areRows && <p class="card-note">A row is only a part of its message, so it cannot go back. Import it again.</p>}
+      {areRows && (
+        <p class="card-note">A row is only a part of its message, so it cannot be sent back. Import it again.</p>
+      )}
       <ul class="groups">
         {groups.map((group) => (
           <Group key={group.error} queue={holder} origin={origin} group={group}>
@@ -37,7 +39,9 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
         ))}
       </ul>
       {ungrouped && (
-        <p class="card-note">Other errors have {counted(ungrouped, 'more letter')}. The filter finds them.</p>
+        <p class="card-note">
+          Not shown: {counted(ungrouped, 'more dead letter')} with other errors. Use the filter to find them.
+        </p>
       )}
     </Card>
   )
@@ -48,7 +52,7 @@ export function OtherHomes({ homes }: { homes: readonly string[] }) {
   return (
     <Card title="Not all letters were read">
       <p class="card-note">
-        The view of each queue shows all its letters:{' '}
+        Open a queue to see all of its dead letters:{' '}
         {homes.map((home, index) => (
           <span key={home}>
             {index > 0 && ', '}

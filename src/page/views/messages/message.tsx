@@ -205,7 +205,7 @@ function Body({ queue, stored, takesJson }: { queue: string; stored: Message; ta
           </Card>
         )}
         {cursor && (
-          <Card title="Cursor" hint="The next delivery goes on from here">
+          <Card title="Cursor" hint="The next delivery resumes from this cursor">
             <Stored content={cursor} />
           </Card>
         )}

@@ -25,7 +25,7 @@ const NO_MESSAGES: Record<MessageState, string> = {
   ready: 'No message is ready',
   claimed: 'No message is claimed',
   delayed: 'No message is delayed',
-  dead: 'No dead letter lies in this queue',
+  dead: 'This queue contains no dead letters',
   finished: 'The history has no such message',
 }
 const STATES = Object.keys(NO_MESSAGES) as MessageState[]

@@ -33,7 +33,7 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
             <div class="card-foot">
               <p>
                 {isCut
-                  ? `The groups count only the first ${counted(total, 'message')}. The buttons reach the others too.`
+                  ? `The groups count only the first ${counted(total, 'message')}. The buttons also apply to the other messages.`
                   : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
               </p>
               <Action onClick={() => confirmRetries(queue, 'dead', { endedRetriesTotal })}>Give up all</Action>
@@ -49,7 +49,8 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
           </ul>
           {ungrouped && (
             <p class="card-note">
-              Rarer errors have {counted(ungrouped, 'more message')}. The buttons for all reach those too.
+              Not shown: {counted(ungrouped, 'more message')} with rarer errors. The buttons for all retries also apply
+              to those messages.
             </p>
           )}
         </>

@@ -37,7 +37,7 @@ export function QueueTable({ label, entries, summaries }: TableProps) {
           <th
             scope="col"
             class="traffic"
-            title="A delayed message comes in when it is due. A message goes out when it finishes or dies."
+            title="A delayed message counts as incoming when it is due. A message counts as outgoing when it finishes or becomes a dead letter."
           >
             <i class="swatch arrivals" /> In <i class="swatch finishes" /> Out
           </th>

@@ -43,7 +43,7 @@ export function Settings({ settings, trimmed }: { settings: SharedSettings; trim
 }
 
 function describeKeys({ concurrency, whenFailed }: NonNullable<SharedSettings['perKey']>): string {
-  if (concurrency === null) return 'Take turns'
+  if (concurrency === null) return 'Round-robin'
   return `${count(concurrency)} at once; others ${whenFailed === 'wait' && concurrency === 1 ? 'wait for' : 'pass'} a retry`
 }
 

@@ -1,6 +1,7 @@
 /**
- * Declares the arguments that all subcommands share. Prepares the words of a command line for commander, which knows no optional
- * first argument, and takes every word that begins with a dash for an option.
+ * Declares the arguments that all subcommands share, and preprocesses the command line before `program.ts` passes it to
+ * commander. Commander cannot handle an optional first argument (the store's URL), and treats every word that starts
+ * with a dash as an option, although an id may start with one.
  */
 
 import type { Command } from 'commander'
@@ -16,7 +17,7 @@ const ALWAYS_OPTIONS = ['-h', '--help', '-V', '--version']
 
 interface Word {
   readonly text: string
-  /** `'dashed'`: it begins with a dash, but is no option of the subcommand. */
+  /** `'dashed'` means that the word starts with a dash, but is not an option of the subcommand. */
   readonly kind: 'option' | 'operand' | 'dashed'
 }
 
@@ -33,7 +34,10 @@ export function idVerb(program: Command, name: string, description: string): Com
   return verb(program, name, description).argument('<queue>', 'a queue, or a workflow').argument('<id>')
 }
 
-/** Returns `SUBCOMMAND OPTIONS -- URL OPERANDS`. A word with a dash is an operand if one would otherwise be missing. */
+/**
+ * Reorders the words as `SUBCOMMAND OPTIONS -- URL OPERANDS`. An unknown word that starts with a dash becomes an
+ * operand if a required operand would otherwise be missing.
+ */
 export function sorted(command: Command, given: readonly string[]): string[] {
   if (command.commands.length > 0) {
     const [name = '', ...rest] = given
@@ -63,7 +67,9 @@ function classified(verb: Command, given: readonly string[]): Word[] {
   return [...words, ...rest.map((text): Word => ({ text, kind: 'operand' }))]
 }
 
-/** No option begins with a digit, but a JSON value may be a negative number. */
+/**
+ * Classifies a word that is not a known option. A negative number is an operand, because no option starts with a digit.
+ */
 function kindOf(text: string): Word['kind'] {
   return /^-\D/s.test(text) ? 'dashed' : 'operand'
 }
@@ -78,7 +84,10 @@ function withUrl(verb: Command, words: readonly Word[]): readonly Word[] {
   return verb.error('error: the URL of the store is missing. Write it after the subcommand, or set MILLRACE_URL')
 }
 
-/** A shell makes an empty word of a variable that is not set. As a filter it would select everything. */
+/**
+ * Exits with an error if an argument is empty. An unset shell variable expands to an empty word, which as a filter
+ * would select everything.
+ */
 export function refuseEmpty(verb: Command): void {
   const isEmpty = (name: string, value: unknown) =>
     (name === '--error' || name === '--contains' ? String(value).trim() : value) === ''
@@ -91,8 +100,8 @@ export function refuseEmpty(verb: Command): void {
 }
 
 /**
- * In `--key a --key b`, commander drops `a`. That is no error, because a script may override the flags of an alias in this way.
- * `words` come from `sorted`.
+ * Warns if an option is given twice, as in `--key a --key b`, where commander keeps only `b`. It is not an error,
+ * because a script may override the flags of an alias that way. `words` must come from `sorted`.
  */
 export function warnOfRepeats(verb: Command, words: readonly string[]): void {
   const options = words.slice(0, words.indexOf('--'))
@@ -106,7 +115,10 @@ export function warnOfRepeats(verb: Command, words: readonly string[]): void {
   }
 }
 
-/** An error of commander, which repeats words as they were given. Leaves out the value of an unknown option, and surplus arguments. */
+/**
+ * Removes possible secrets from an error message of commander, which quotes the user's words verbatim. It omits the
+ * value of an unknown option, and surplus arguments.
+ */
 export function safeError(text: string, words: readonly string[]): string {
   const values = words.flatMap((word) => [word, word.slice(word.indexOf('=') + 1)])
   const shown = (word: string) => escaped(withoutSecrets(word.replace(/^(-[^=]*=|-\w(?=.)).*/s, '$1…')))

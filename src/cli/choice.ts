@@ -1,13 +1,14 @@
-/**
- * The flags by which `dead`, `retries` and `retry --all` choose messages.
- */
+/** The filter flags `--error`, `--contains` and `--key`, which `dead`, `retries` and `retry --all` share. */
 import type { Command } from 'commander'
 import { printable } from '../contract/text/safe-text.ts'
 import type { Grouping } from '../diagnosis/error-groups.ts'
 import { type Choice, lineOf } from '../diagnosis/matching.ts'
 import { flagsOf } from './output.ts'
 
-/** Masks passwords first, because a URL with a `#` for its port does not look like one. */
+/**
+ * How the CLI groups errors. Passwords are masked before grouping, because a URL is no longer recognised once its port
+ * has become `#`.
+ */
 export const IN_TERMINAL: Grouping = { maxGroups: 1_000, show: (reason) => printable(lineOf(reason)) }
 
 export function withChoice(command: Command, condition = ''): Command {

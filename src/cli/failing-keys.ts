@@ -1,12 +1,13 @@
-/**
- * The table of a queue's failing keys in `status`.
- */
+/** Formats the table of a queue's failing keys (keys whose service is down) for `millrace status`. */
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import type { Details } from '../diagnosis/evidence.ts'
 import { ago, describeKeyList } from '../diagnosis/words.ts'
 import { commandLine, table } from './output.ts'
 
-/** The rows are indented, because scripts find the row of a queue by its first word. */
+/**
+ * Returns the table, or `''` if no key is failing. The rows are indented, because scripts find a queue's row in the
+ * output by its first word.
+ */
 export function failingKeysText(
   queue: string,
   { failingKeys: list, settings }: Pick<Details, 'failingKeys' | 'settings'>,

@@ -1,5 +1,6 @@
 /**
- * Prints finished messages and logs, for `peek` and `why`, and has the subcommand `rerun`.
+ * Formats finished messages and message logs for `millrace peek` and `millrace why`, and defines the subcommand
+ * `rerun`.
  */
 import type { Command } from 'commander'
 import { shellWord } from '../contract/text/safe-text.ts'
@@ -56,7 +57,7 @@ function resultOf({ result, resultError }: Finished): string {
   return result === undefined ? '' : jsonOf(result)
 }
 
-/** The caller makes the lines printable. */
+/** Returns the detail lines of a finished message. The caller must escape them with `printable`. */
 export function linesOfFinished(message: Finished): string[] {
   const { key, headers, payload, attempts, errors, enqueuedAt, claimedAt, consumer, endedAt } = message
   const facts = {
@@ -106,7 +107,10 @@ async function rerun(
   print(copy, options, () => `A copy of ${shellWord(id)} is enqueued as ${shellWord(copy.id)}.`)
 }
 
-/** An empty listing would say that nothing has finished. The library names a backend that has no history. */
+/**
+ * Throws if the queue's history is turned off, because an empty listing would suggest that nothing has finished. For a
+ * backend without a history, the library throws its own error.
+ */
 function checkHistory({ backend, queue, settings }: OpenedQueue): void {
   if (backend.features.history && !settings.history)
     throw new Error(

@@ -1,15 +1,22 @@
 /**
- * Turns one JSON array into a line for each item, in flat memory and digit for digit.
+ * Converts a streamed JSON array into one line per item, for `millrace enqueue --array`. It uses constant memory, and
+ * keeps the exact digits of numbers.
  *
- * It follows only strings and brackets. `JSON.parse` checks each item later.
+ * It tracks only strings and brackets. `JSON.parse` validates each item later.
  */
 
-/** A blank between two such characters must stay. Otherwise `1 2` would become the number 12. */
+/**
+ * Matches the characters of numbers and literals. Whitespace between two of them must be kept, or `1 2` would become
+ * the number 12.
+ */
 const WORD = /[\w.+-]/
 /** White space, and the three bytes of a byte order mark. */
 const BLANK = ' \t\r\n\xef\xbb\xbf'
 
-/** Takes and yields UTF-8. Throws, after the whole items before the fault, unless the input is exactly one array. */
+/**
+ * Converts a UTF-8 stream with one JSON array into JSON Lines. If the input is not exactly one array, it yields the
+ * complete items before the error, and then throws.
+ */
 export async function* itemsAsLines(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   const array = new ArraySplitter()
   for await (const chunk of input) {
@@ -32,7 +39,7 @@ class ArraySplitter {
   #last = '\n'
   #isBehindBlank = false
 
-  /** Returns the text that stands for this character. */
+  /** Consumes one input character, and returns the text to output for it. */
   take(char: string): string {
     if (this.#string !== 'outside') return this.#takeInString(char)
     const needsBlank = this.#isBehindBlank && WORD.test(this.#last) && WORD.test(char)

@@ -1,5 +1,6 @@
 /**
- * Shows one dead letter in the same lines, whether its queue keeps it or has routed it.
+ * Formats the details of one dead letter for `millrace dead --id`. The layout is the same whether the dead letter is in
+ * its own queue or was routed to another.
  */
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import type { DeadLetter } from '../index.ts'

@@ -1,5 +1,6 @@
 /**
- * The text at the end of `--help`: the behaviour that the line of a subcommand or of an option has no room for.
+ * The notes at the end of `--help`. They explain behaviour that does not fit in the one-line description of a
+ * subcommand or an option.
  */
 import type { Command } from 'commander'
 import { MEMORY } from './store.ts'

@@ -1,5 +1,6 @@
 /**
- * Warns that a pause holds back the messages which a subcommand has just made ready.
+ * Builds the warning that a pause holds back the messages which a subcommand, such as `retry` or `dead --requeue`, has
+ * just made ready.
  */
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import { onDriver } from '../diagnosis/open.ts'
@@ -7,7 +8,10 @@ import { readPausedKeys } from '../diagnosis/paused-keys.ts'
 import { commandLine } from './output.ts'
 import type { OpenedQueue } from './store.ts'
 
-/** Resolves to a line to append, or to `''`. With `key`, only the pause of that key counts. */
+/**
+ * Resolves to a warning line if the queue or one of its keys is paused, and otherwise to `''`. With `key`, pauses of
+ * other keys are ignored.
+ */
 export async function describePauses(opened: OpenedQueue, url: string, key?: string): Promise<string> {
   const { backend, queue, settings } = opened
   const resume = (...flags: string[]): string => commandLine('resume', url, [queue.name], flags)
@@ -20,7 +24,7 @@ export async function describePauses(opened: OpenedQueue, url: string, key?: str
   return `\n${printable(`${effect}: ${resume('--key', first)}`)}`
 }
 
-/** The same for one message. */
+/** Resolves to a warning line if a pause holds back the message `id`, and otherwise to `''`. */
 export async function describePauseOf(opened: OpenedQueue, id: string, url: string): Promise<string> {
   const { backend, queue } = opened
   if ((await queue.explain(id)).state !== 'paused') return ''

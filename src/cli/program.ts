@@ -1,3 +1,5 @@
+/** Builds the CLI's commander program from all subcommands, and runs it. `main.ts` calls `runCommand`. */
+
 import { readFileSync } from 'node:fs'
 import { Command } from 'commander'
 import { refuseEmpty, safeError, sorted, verb, warnOfRepeats, YES } from './arguments.ts'
@@ -25,7 +27,7 @@ import { addCancel, addPauseAndResume } from './verbs/steer.ts'
 import { addTimeline } from './verbs/timeline.ts'
 import { addWhy } from './verbs/why.ts'
 
-/** In the order of the help. */
+/** The functions that register the subcommands, in the order in which `--help` lists them. */
 const VERBS = [
   addStatus,
   addServe,
@@ -54,7 +56,10 @@ const VERBS = [
   addUpgrade,
 ]
 
-/** Runs the subcommand that the words name. Sets `process.exitCode`, and exits if they are no valid command. */
+/**
+ * Parses the command line, and runs its subcommand. Failures set `process.exitCode`. An invalid command line exits the
+ * process.
+ */
 export async function runCommand(words: readonly string[]): Promise<void> {
   const program = programFor(words)
   const sortedWords = sorted(program, words)
@@ -62,7 +67,10 @@ export async function runCommand(words: readonly string[]): Promise<void> {
   await program.parseAsync(sortedWords, { from: 'user' })
 }
 
-/** The parser, with all subcommands. It needs the words to keep their secrets out of its errors. */
+/**
+ * Creates the parser with all subcommands. It needs the command line's `words` to redact secrets from its error
+ * messages.
+ */
 export function programFor(words: readonly string[]): Command {
   const program = new Command('millrace')
     .description('Inspects and manages the queues of a store.')

@@ -1,8 +1,8 @@
 import { CLEAR_LINE } from './output.ts'
 
 /**
- * The progress of a long subcommand, on the error stream. Rewrites one line at a terminal. Writes a line for each tenth into
- * a log.
+ * Shows the progress of a long subcommand on stderr. At a terminal it rewrites one line. Otherwise it prints a line for
+ * every 10 %.
  */
 export class ProgressLine {
   #shownTenths = -1

@@ -1,5 +1,6 @@
 /**
- * Carries out `dead --from --purge`, which deletes routed dead letters. It needs only their holder, because they outlast their home.
+ * Implements `millrace dead --from --purge`, which deletes dead letters that were routed to another queue. It opens
+ * only that other queue, because the original queue may have been removed.
  */
 import { shellWord } from '../contract/text/safe-text.ts'
 import type { Choice } from '../diagnosis/matching.ts'

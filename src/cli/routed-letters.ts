@@ -1,5 +1,6 @@
 /**
- * Describes routed letters: those that have left a queue, and those that the queue holds.
+ * Formats the dead letters that `deadLetter({ to })` has routed, for `millrace dead` and `millrace purge`. It covers
+ * those that left a queue (their "home"), and those that the queue holds (as their "holder").
  */
 import { shellWord } from '../contract/text/safe-text.ts'
 import { payloadWarnings } from '../diagnosis/dead/advice.ts'
@@ -20,15 +21,18 @@ const GROUPING = { ...IN_TERMINAL, maxGroups: 100 }
 
 type Options = Choice & { readonly url: string; readonly purge?: true }
 
-/** The id of a letter in its home. With `--id`, also the lines that show the letter. */
+/** An example from a group of routed dead letters: its original id, and with `--id` its details. */
 interface Sample {
   readonly id: string
   readonly details: string | false
-  /** The command that deletes the letter. */
+  /** The command that deletes this dead letter. */
   readonly purge: string
 }
 
-/** For a subcommand that has changed only a queue's own dead letters. Fulfils with `''` if no routed letter fits. */
+/**
+ * Lists the matching routed dead letters that a requeue or a purge of the queue's own dead letters did not touch.
+ * Resolves to `''` if there are none.
+ */
 export async function describeStaying(opened: OpenedQueue, options: Options): Promise<string> {
   const routed = await describeRouted(opened, options)
   return (
@@ -37,19 +41,25 @@ export async function describeStaying(opened: OpenedQueue, options: Options): Pr
   )
 }
 
-/** Warns in the question before a deletion that the messages in these states include letters of other queues. */
+/** Returns a warning for a deletion prompt, if the messages in these states include dead letters of other queues. */
 export async function warnOfLetters(queue: Queue, states: readonly LetterState[]): Promise<string> {
   return (await beginsWithLetters(queue, states)) ? ', among them dead letters of other queues' : ''
 }
 
-/** Returns the command that deletes a letter. It has the id in the holder, because two letters may share a first id. */
+/**
+ * Returns the command that deletes a routed dead letter. It uses the id in the holding queue, because two dead letters
+ * may have the same original id.
+ */
 export function purgeLine({ holder, id, state }: Pick<HeldLetter, 'holder' | 'id' | 'state'>, url: string): string {
   return state === 'dead'
     ? commandLine('dead', url, [holder], ['--id', id, '--purge'])
     : commandLine('cancel', url, [holder, id])
 }
 
-/** Has one section for each pair of a home and a holder. Fulfils with `''` if no routed letter fits. */
+/**
+ * Formats the matching routed dead letters, with one section for each pair of original queue and holding queue.
+ * Resolves to `''` if there are none.
+ */
 export async function describeRouted({ backend, queue }: OpenedQueue, options: Options): Promise<string> {
   const holders = await groupByHolder(backend, queue.name, options, GROUPING, (letter) => ({
     id: letter.origin.id,

@@ -1,6 +1,4 @@
-/**
- * Carries out `retry --from`, which takes routed dead letters back.
- */
+/** Implements `millrace retry --from`, which sends routed dead letters back to the queue in which they failed. */
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import type { Choice } from '../diagnosis/matching.ts'
@@ -22,7 +20,10 @@ export interface SendBackOptions extends OutputOptions, Omit<Choice, 'id'> {
   readonly yes?: true
 }
 
-/** Runs `work` on the first queue and on the queue with its letters. `work` must follow the signal. */
+/**
+ * Opens the original queue and the queue that holds its dead letters, which may be in another store, and runs `work` on
+ * them. `work` must stop when the signal aborts.
+ */
 export function onBothQueues(
   {
     url,
@@ -115,7 +116,10 @@ export async function sendAll(
   if (causes.length > 0) process.exitCode = 1
 }
 
-/** Names the dead letters that the first queue keeps itself, because `--from` leaves them alone. */
+/**
+ * Returns a note if the original queue also has matching dead letters of its own, because `--from` does not requeue
+ * those.
+ */
 async function describeOwn(home: Queue, { url, json, ...choice }: SendBackOptions): Promise<string> {
   if (json) return ''
   const { dead } = await home.stats()

@@ -1,3 +1,7 @@
+/**
+ * Implements `millrace upgrade`, which converts the store of an older release. `program.ts` loads this file on demand.
+ */
+
 import { shellWord } from '../contract/text/safe-text.ts'
 import type { Backend } from '../index.ts'
 import { planUpgrade, type Upgraded, type UpgradePlan, type UpgradeProgress, upgrade } from '../upgrade/index.ts'
@@ -17,7 +21,7 @@ interface Options extends OutputOptions {
 export async function upgradeStore(backend: Backend, options: Options): Promise<void> {
   const plan = await planUpgrade(backend)
   if (!plan) return sayThatNothingIsOld(backend, options)
-  // JSON output is one document, so it is printed once, with the result.
+  // With `--json`, print the plan to stderr, because stdout must contain only one JSON document: the result.
   const output = options.json ? process.stderr : process.stdout
   output.write(`${textOf(plan)}\n\n`)
   if (!options.yes && !(await isConfirmed('upgrade the store'))) {
@@ -35,7 +39,10 @@ export async function upgradeStore(backend: Backend, options: Options): Promise<
   print(result, options, () => resultOf(result))
 }
 
-/** An old process may have made another queue while the question was open. */
+/**
+ * Throws if a queue is missing from the confirmed plan. A process of the old release may have created one while the
+ * prompt was open.
+ */
 async function checkNoOtherQueue(backend: Backend, confirmed: UpgradePlan): Promise<void> {
   const names = new Set(confirmed.queues.map(({ name }) => name))
   const other = (await planUpgrade(backend))?.queues.find(({ name }) => !names.has(name))
@@ -44,7 +51,10 @@ async function checkNoOtherQueue(backend: Backend, confirmed: UpgradePlan): Prom
   throw new Error(`${problem}. Stop the old processes, and run the upgrade again`)
 }
 
-/** An empty store may be new. More often the URL names another store than the code does. */
+/**
+ * Reports that no upgrade is needed. For an empty store it adds a hint, because the URL often points to a different
+ * store than the application uses.
+ */
 async function sayThatNothingIsOld(backend: Backend, options: OutputOptions): Promise<void> {
   const { length } = await backend.queues()
   if (length === 0) process.stderr.write(`The store has no queues. If you expected some, check the URL: ${URLS}\n`)

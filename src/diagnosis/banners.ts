@@ -1,15 +1,19 @@
 /**
- * Joins the findings of one cause into one banner, for the command and the dashboard. Programs and metrics get each finding, because
- * an alert may wait for any code. The dashboard's page uses this file, so it imports only types.
+ * Merges findings that have the same root cause into one banner, for display in the CLI and the dashboard. The API and
+ * the metrics keep the findings separate, because an alert may match any code. The dashboard's browser bundle includes
+ * this file, so it imports only types.
  */
 import type { Finding } from '../contract/monitoring/finding.ts'
 
 type Shown = Pick<Finding, 'severity' | 'sentence' | 'partOf'> & { readonly code: string }
 
-/** `notes` has the sentences of the other findings. */
+/** A main finding. `notes` holds the sentences of the findings that were merged into it. */
 export type Banner<F> = F & { readonly notes: readonly string[] }
 
-/** `findings` come gravest first. A banner has the place and the severity of its gravest finding. */
+/**
+ * Groups findings by their `partOf` field. `findings` must be sorted by severity. Each banner takes the position and
+ * the severity of its most severe finding.
+ */
 export function bannersOf<F extends Shown>(findings: readonly F[]): Banner<F>[] {
   const banners = new Map<F, Banner<F>>()
   for (const finding of findings) {

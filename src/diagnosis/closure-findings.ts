@@ -1,5 +1,6 @@
 /**
- * Finds a closure of `run.do` that seems to hang, and the error of one that has failed. Each reads the end of one run's history.
+ * Diagnoses `run.do` callbacks ("closures") for the findings of a workflow: finds a callback that seems to hang, and
+ * reads the last error of a callback that has failed. Both read only the end of one run's history.
  */
 import type { WorkflowFinding } from '../contract/monitoring/finding.ts'
 import { describeName } from '../contract/text/safe-text.ts'
@@ -11,7 +12,10 @@ import { Ids } from '../workflow/stored/record.ts'
 import { byStart, type RunSample } from './run-samples.ts'
 import { age } from './words.ts'
 
-/** The last failure of a step may stand before the start of its next attempt, and before the events of other steps. */
+/**
+ * How many chunks to read from the end of a run's history. A step's last failure may be followed by the start of its
+ * next attempt, and by events of other steps.
+ */
 const LAST_PARTS = 4
 
 export async function findLongClosure(
@@ -36,13 +40,13 @@ export async function findLongClosure(
   }
 }
 
-/** Empty if the failure lies further back. */
+/** Reads the last error of a step. Resolves to `''` if the failure is older than the chunks that are read. */
 export async function readLastError(records: Records, run: ListedRun, step: string): Promise<string> {
   const events = await readLastEvents(records, run)
   return events.flatMap((event) => (event.type === 'requeued' && event.name === step ? event.reason : [])).at(-1) ?? ''
 }
 
-/** Includes the checkpoints that the record does not have yet. */
+/** Reads the last events of a run's history, including checkpoints that the run's record does not count yet. */
 async function readLastEvents(records: Records, { id, record }: ListedRun): Promise<HistoryEvent[]> {
   const { firstPart = 0, nextPart = 0, allowsCheckpoints } = record
   const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }

@@ -1,5 +1,7 @@
 /**
- * Counts failed messages by their errors: dead letters by the time of their death, and retries by the time at which they are due.
+ * Groups failed messages by error, and counts each group. The CLI and the dashboard use it to list dead letters,
+ * retries and failed inputs. Each group also tracks a time range: when its dead letters failed, or when its retries are
+ * due.
  */
 import { groupOf } from './errors.ts'
 import { lineOf } from './matching.ts'
@@ -7,20 +9,20 @@ import { lineOf } from './matching.ts'
 /** The messages whose errors differ only in numbers and ids. */
 export interface ErrorGroup<Sample> {
   readonly error: string
-  /** The first line of their errors, if they all have the same. */
+  /** The first line of the error, if it is identical for all messages of the group. */
   readonly line: string | undefined
   readonly count: number
   readonly firstAt: number
   readonly lastAt: number
-  /** The one that was added last. */
+  /** The item that was added to the group last. */
   readonly sample: Sample
 }
 
-/** How a face groups errors. */
+/** The options with which the CLI or the dashboard groups errors. */
 export interface Grouping {
-  /** Errors that quote a name may all differ, and all their groups would not fit in memory. */
+  /** The maximum number of groups. It bounds memory, because errors that quote a name may all be different. */
   readonly maxGroups: number
-  /** The error as the user sees it. Default: as it is. */
+  /** Converts an error to the text that the user sees, before grouping. Default: the error is unchanged. */
   show?(reason: string): string
 }
 
@@ -50,7 +52,10 @@ export class ErrorGroups<Sample> {
     })
   }
 
-  /** The largest group comes first. `ungrouped` counts the messages of no returned group. */
+  /**
+   * Returns up to `limit` groups, largest first. `ungrouped` counts the messages that are in none of the returned
+   * groups.
+   */
   largest(limit?: number): { groups: ErrorGroup<Sample>[]; ungrouped?: number } {
     const groups = [...this.#groups.values()]
       .sort((one, other) => other.count - one.count || other.lastAt - one.lastAt)

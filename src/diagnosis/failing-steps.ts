@@ -1,6 +1,7 @@
 /**
- * Measures the steps that wait for a retry, for the rule of `failing-work.ts`. A store counts no calls of a step. So the runs stand in
- * for them: those that wait at the step have failed, and those that have got past it have succeeded.
+ * Measures how badly a workflow step is failing, as input for the severity rule in `failing-work.ts`.
+ * `step-findings.ts` calls it. The store does not count the calls of a step, so runs are counted instead: a run that
+ * waits to retry the step is a failure, and a run that got past the step is a success.
  */
 import type { LatestWork } from '../contract/monitoring/report.ts'
 import { LATEST } from '../engine/observe/outcomes.ts'
@@ -16,7 +17,10 @@ import { MINUTE_MS } from './words.ts'
 
 export type Retry = Held & Extract<StepTrouble, { readonly kind: 'retry' }>
 
-/** `retries` are those of one queue, oldest run first. `open` are the other runs that the diagnosis has read. */
+/**
+ * Measures the failures of steps that share one queue. `retries` must be sorted by run start, oldest first. `open`
+ * holds the open runs that the diagnosis has already read.
+ */
 export async function measureRetries(
   records: Records,
   retries: readonly Retry[],
@@ -36,7 +40,10 @@ export async function measureRetries(
   }
 }
 
-/** A step may follow a long sleep, and lead into another. So this reads the runs that began just before the newest that has failed. */
+/**
+ * Counts failures and successes among the latest runs. The step may lie between two long sleeps, so this also reads the
+ * runs that started just before the newest failing run.
+ */
 async function readLatest(records: Records, known: readonly Retry[], open: readonly ListedRun[]): Promise<LatestWork> {
   const newest = known.at(-1) as Retry
   const read = (state: 'running' | 'done', from?: number) =>
@@ -55,7 +62,8 @@ async function readLatest(records: Records, known: readonly Retry[], open: reado
   const [firstAt, lastAt] = [startOf((known[0] as Retry).run), startOf(newest.run)]
   const hasSucceeded = (run: ListedRun): boolean => {
     const { state, steps } = run.record
-    // A call may fail at once, and take long to succeed. Work is tried in order, so a run between two failures has had its call.
+    // Count a run that is still in the step as a success if it started between two failing runs. Work is tried in
+    // order, so its call has begun, and a success may take longer than a failure.
     const isBetween = startOf(run) > firstAt && startOf(run) < lastAt
     return state === 'done' || steps.some((step) => step.index > index || (step.index === index && isBetween))
   }

@@ -1,14 +1,16 @@
 /**
- * The one rule for work that fails and waits for retries: the messages of a queue, and the calls of a `run.do` or a `run.step`.
+ * Decides how severe it is that work fails and waits for retries. The same rule serves the messages of a queue, and the
+ * `run.do` and `run.step` calls of a workflow.
  *
- * Work is failing if most of the latest has failed, or if more keeps failing than succeeds in a minute. Less that keeps failing is a note,
- * and so is a bug with no success behind it. Any other first or second failure is nothing, however many wait. Decision 0082 has the reasons.
+ * It is a warning if most recent calls failed, or if more items keep failing than succeed per minute. It is a note if
+ * fewer keep failing, or if a bug has occurred with no success since. Other first or second failures are not reported,
+ * however many there are. Decision 0082 gives the reasons.
  */
 import type { Severity } from '../contract/monitoring/finding.ts'
 import type { LatestWork } from '../contract/monitoring/report.ts'
 import { FEW, MANY } from './rules/facts.ts'
 
-/** Counts messages, or the steps of runs. */
+/** The failure counts of a queue's messages, or of a workflow's steps. */
 export interface FailingWork {
   /** How many messages or steps have failed, and will be tried again. */
   readonly waiting: number
@@ -16,7 +18,7 @@ export interface FailingWork {
   readonly persistent: number
   readonly latest: LatestWork
   readonly successesPerMinute: number
-  /** The error is a bug, which no retry cures. */
+  /** `true` if the error looks like a programming bug, which a retry cannot fix. */
   readonly isBug: boolean
 }
 
@@ -24,7 +26,7 @@ export function severityOf(work: FailingWork): Severity | undefined {
   const { waiting, persistent, successesPerMinute, isBug } = work
   const { failed, succeeded } = work.latest
   const doesMostFail = failed > succeeded && Math.min(waiting, failed) >= FEW
-  // Beside successes, a few failures may be chance.
+  // If some calls succeed, a few failures may be coincidence, so a warning needs `MANY` of them.
   if (doesMostFail && (succeeded === 0 || failed >= MANY)) return 'warning'
   if (persistent >= MANY && persistent > successesPerMinute) return 'warning'
   const hasOnlyBugs = isBug && failed > 0 && succeeded === 0

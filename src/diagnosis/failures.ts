@@ -1,5 +1,6 @@
 /**
- * Sums up a sample of failed messages: their number, their most frequent error and their most frequent key.
+ * Summarises a sample of failed messages for the diagnosis rules: their number, their most frequent error and their
+ * most frequent key.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { looksLikeOutage } from '../engine/recovery/symptoms/stored-errors.ts'
@@ -8,24 +9,27 @@ import { outageOf } from '../engine/store/stored-wait.ts'
 import { groupOf, headlineOf } from './errors.ts'
 import { MINUTE_MS } from './words.ts'
 
-/** The newest dead letters, the next retries, or the first routed letters. */
+/** A summary of one sample: the newest dead letters, the next retries, or the first routed dead letters. */
 export interface Failures {
   readonly count: number
-  /** The read has ended at its bound, so there may be more. */
+  /** `true` if the read stopped at its limit, so that `count` is a lower bound. */
   readonly isPartial: boolean
-  /** The last death, or the next retry. */
+  /** When the newest dead letter failed, or when the next retry is due. */
   readonly at: number
-  /** How many of them lie within a minute of `at`. */
+  /** How many sampled messages have a time within one minute of `at`. */
   readonly countInMinute: number
-  /** How many of them have failed three times or more. */
+  /** How many sampled messages have failed three times or more. */
   readonly persistent: number
-  /** The most frequent group of errors, how many of the messages are in it, and the id of one of them. */
+  /** The most frequent error group. `countOfGroup` is its size, and `id` is one of its messages. */
   readonly group: string
   readonly countOfGroup: number
   readonly id: string
-  /** The error of that group's messages if they all have the same, and otherwise the text of the group. */
+  /** The error to display: the exact headline if all messages of `group` share it, otherwise the text of `group`. */
   readonly error: string
-  /** The error looks like an outage, and no message shows that its worker has `outlastOutages`. */
+  /**
+   * `true` if `outlastOutages` might help: the error looks like an outage, and no message's log shows that the operator
+   * is in use.
+   */
   readonly couldOutlast: boolean
   /** The most frequent key, and how many of the messages have it. */
   readonly key: string | undefined

@@ -1,7 +1,9 @@
 /**
- * Says which messages wait out an outage, and how to end their wait. The findings and the advice on one message show the same words.
+ * Detects messages that wait for a service outage to end, and provides the sentences and the advice about them. The
+ * findings and the advice on a single message share these texts.
  *
- * `outlastOutages` writes one line into the log of each such message. That line outlives the wait, so the message's state must confirm it.
+ * `outlastOutages` writes a line into the log of each such message. That line outlives the wait, so the message's state
+ * must confirm it.
  */
 
 import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver/driver.ts'
@@ -14,21 +16,33 @@ import { groupOf, headlineOf } from './errors.ts'
 import { seenOf } from './seen.ts'
 import { age } from './words.ts'
 
-/** The first place has the surest remedy: a delayed message can make no probe while its queue cools down, or while all lanes wait. */
+/**
+ * Where a message can wait during an outage (`'lane'` is a worker's concurrency slot), ordered by how reliable the
+ * advice is. For example, retrying a delayed message tests nothing while its queue cools down or all slots are waiting.
+ */
 const PLACES = ['cooldown', 'lane', 'delay', 'call'] as const
 
 export interface OutageWait extends StoredOutage {
-  /** `'call'`: the message has waited earlier, and is claimed again. Its service may be back. */
+  /**
+   * Where the message waits. `'call'` means that it waited earlier and is now being handled again, so its service may
+   * be back.
+   */
   readonly place: (typeof PLACES)[number]
   readonly id: string
   readonly key: string | undefined
   readonly consumer: string | undefined
-  /** The store has marked the message. A wait in a lane leaves no mark. */
+  /**
+   * `true` if the store has recorded `outageSince` for the message. A wait inside a worker's concurrency slot does not
+   * set it.
+   */
   readonly isMarked: boolean
   readonly seen?: ExpectedState | undefined
 }
 
-/** Pass a ready message only if a cooldown holds it back. */
+/**
+ * Returns the outage that a message waits for, as an array of zero or one entries. Pass a ready message only if a
+ * cooldown holds it back.
+ */
 export function outageWaitOf(message: StoredMessage): OutageWait[] {
   const outage = outageOf(message)
   if (!outage) return []
@@ -47,7 +61,10 @@ export function outageWaitOf(message: StoredMessage): OutageWait[] {
   ]
 }
 
-/** An outage costs no attempt, so `lastError` still names the failure before it. */
+/**
+ * Returns a message's latest error. An outage uses no attempt and so does not update `lastError`, which is why the log
+ * is checked first.
+ */
 export function newestErrorOf(
   message: Pick<StoredMessage, 'log' | 'attempt'> & { readonly lastError?: string | undefined },
 ): string | undefined {
@@ -59,7 +76,10 @@ function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): Ou
   return outageOf({ attempt, log: log.filter(({ at }) => at >= claimedAt) }) ? 'lane' : 'call'
 }
 
-/** The wait that stands for all others. Its `since` is the earliest of its outage, and its `error` the latest of its key. */
+/**
+ * Picks one wait to represent all of `waits`. The result has the earliest `since` of the same outage, and the latest
+ * `error` of the same key.
+ */
 export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefined {
   const [first] = waits.toSorted(
     (one, other) => PLACES.indexOf(one.place) - PLACES.indexOf(other.place) || one.since - other.since,
@@ -72,7 +92,9 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
   return { ...first, error, since: Math.min(...waits.filter(isSame).map(({ since }) => since)) }
 }
 
-/** Follows the verb "wait". A step of a run waits for the fix of a bug as it does for a service. */
+/**
+ * Returns the words that follow the verb "wait". A workflow step waits for a bug fix in the same way as for a service.
+ */
 export function describeWait({ error }: Pick<StoredOutage, 'error'>): string {
   return looksLikeBug(error) ? 'for the fix of a bug' : 'out an outage'
 }
@@ -82,12 +104,15 @@ export function describeOutage(outage: StoredOutage, now: number): string {
   return `Step ${describeName(stepTitle(step))} has waited ${describeWait(outage)} for ${age(since, now)}, and its messages lose no attempt.`
 }
 
-/** Put it last, because `hidePayloads` cuts a text where an error begins to quote. */
+/**
+ * Returns the sentence `Cause: …`. Put it at the end of a text, because `hidePayloads` truncates a text where an error
+ * quotes a value.
+ */
 export function describeCause({ error }: Pick<StoredOutage, 'error'>): string {
   return `Cause: ${error || 'no reason was given'}`
 }
 
-/** Follows the name of the message. */
+/** Describes where a message waits. The result follows the message's name in a sentence. */
 export function describePlace({ place, consumer = '', error }: OutageWait): string {
   return {
     cooldown: 'waits behind a cooldown',
@@ -103,7 +128,10 @@ export function cureOf({ error }: Pick<StoredOutage, 'error'>): string {
     : 'Bring the service back, and the work continues automatically.'
 }
 
-/** A retry puts its message behind the backlog, and then makes no probe. `storedKeys` are the failing keys that the store lists. */
+/**
+ * Returns the advice for an outage. It suggests a retry only if there is no claimable backlog, because a retried
+ * message queues behind that backlog and so tests nothing. `storedKeys` are the failing keys that the store lists.
+ */
 export function outageRemedy(
   queue: string,
   { place, id, key, seen, error }: Pick<OutageWait, 'place' | 'id' | 'key' | 'seen' | 'error'>,
@@ -111,7 +139,8 @@ export function outageRemedy(
   storedKeys: readonly { readonly key: string }[] = [],
 ): Remedy {
   const cure = cureOf({ error })
-  // The backlog of a key that is still open waits in delays. A retry would end one of them, and a resume ends all.
+  // While a failing key is not blocked yet, its backlog waits as delayed messages. A retry would wake only one of them,
+  // whereas resuming the key wakes all.
   const isInBacklog = place === 'delay' && delayed > storedKeys.length && storedKeys.some((each) => each.key === key)
   if (place === 'cooldown' || isInBacklog)
     return {

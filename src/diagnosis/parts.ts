@@ -1,12 +1,16 @@
 /**
- * Says how far the parts of a message are. The command, the dashboard and the findings show the same words.
+ * Describes the progress of a message that is split into parts. The CLI, the dashboard and the findings share this
+ * text.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { partsIn } from '../engine/store/stored-cursor.ts'
 import { partsProgressIn } from '../engine/store/stored-wait.ts'
 import { amount, count } from './words.ts'
 
-/** `8,000 parts done, 3 set aside`. A resumable split counts across attempts, and any other split only while it is claimed. */
+/**
+ * Returns a text such as `8,000 parts done, 3 set aside`. A resumable split counts across attempts. Any other split has
+ * a count only while its message is claimed.
+ */
 export function describeParts({ progress, cursor }: Pick<StoredMessage, 'progress' | 'cursor'>): string | undefined {
   const kept = partsIn(cursor)
   const counted = partsProgressIn(progress)

@@ -1,5 +1,6 @@
 /**
- * Reads the samples of runs for the diagnosis of a workflow. Each sample has a bound, and says whether it is whole.
+ * Reads bounded samples of a workflow's runs, so that diagnosing a large workflow stays cheap. Each sample says whether
+ * it is complete. `workflow-findings.ts` is the main caller.
  */
 
 import type { WorkflowFinding } from '../contract/monitoring/finding.ts'
@@ -18,13 +19,16 @@ import { amount, MINUTE_MS } from './words.ts'
 const MAX_SAMPLED_RUNS = 50
 const NEWEST_RUNS = 10
 const MAX_SAMPLED_MESSAGES = 80
-/** How many runs that are due within an hour a diagnosis reads. With more, a workflow has the note `unchecked`. @limit The dashboard */
+/**
+ * The number of runs due within an hour that a diagnosis reads. If there are more, the workflow gets the note
+ * `unchecked`. @limit The dashboard
+ */
 const MAX_DUE_RECORDS = 1_000
 const MAX_SAMPLED_BYTES = 4 * 1024 * 1024
 
 export interface RunSample {
   readonly runs: readonly ListedRun[]
-  /** The sample has all runs of its kind. */
+  /** `true` if the sample contains all matching runs. */
   readonly isWhole: boolean
 }
 
@@ -45,7 +49,7 @@ function readerOf(records: Records, maxMessages: number): ListReader {
   })
 }
 
-/** Reads the first runs of a listing, as long as they are wanted. */
+/** Reads the first runs of a listing. It stops at the sample size, or at the first run that `isWanted` rejects. */
 export async function sampleRuns(
   records: Records,
   list: (reader: ListReader) => AsyncIterable<ListedRun>,
@@ -60,7 +64,10 @@ export async function sampleRuns(
   return { runs, isWhole: !reader.isCut }
 }
 
-/** The oldest open runs have waited longest. The newest show a wait behind many runs that sleep. */
+/**
+ * Samples the oldest open runs, which have waited longest. If there are more, it adds the newest, so that many old
+ * sleeping runs cannot hide a recent problem.
+ */
 export async function sampleOpenRuns(records: Records): Promise<RunSample> {
   const samples = await Promise.all(
     [UNINDEXED_MARKER_MS, INDEXED_MARKER_MS].map((delayMs) =>
@@ -73,8 +80,9 @@ export async function sampleOpenRuns(records: Records): Promise<RunSample> {
 }
 
 /**
- * Adds the runs that have a step in another queue, or a closure that waits for its retry, to a sample of the open runs. Such a run checks
- * its messages from time to time, so its record is due soon. That finds it among any number of runs that sleep or wait for long.
+ * Extends a sample of open runs with the runs that have a step in another queue, or a `run.do` callback that waits for
+ * a retry. Such a run wakes up periodically to check its messages, so searching by due time finds it among any number
+ * of sleeping runs.
  */
 export async function sampleRunsWithSteps(records: Records, open: RunSample): Promise<RunSample> {
   if (open.isWhole) return open
@@ -86,7 +94,10 @@ export async function sampleRunsWithSteps(records: Records, open: RunSample): Pr
   return { runs: distinct([open, { runs }]), isWhole: !reader.isCut }
 }
 
-/** Each step with messages costs a read. So this keeps only the oldest and the newest runs of each queue. `runs` come oldest first. */
+/**
+ * Thins a sample out to the oldest and the newest runs for each target queue, because each step with messages costs a
+ * read. `runs` must be sorted oldest first.
+ */
 export function spreadOverQueues(runs: readonly ListedRun[]): RunSample {
   const byQueues = Map.groupBy(runs, ({ record }) => record.steps.flatMap(({ queue }) => queue || []).join())
   byQueues.delete('')
@@ -94,7 +105,7 @@ export function spreadOverQueues(runs: readonly ListedRun[]): RunSample {
   return { runs: runs.filter((run) => !skipped.has(run)), isWhole: skipped.size === 0 }
 }
 
-/** Reads the troubles of all open steps, in the order of their runs. */
+/** Reads what holds up each open step of these runs, in the order of the runs. */
 export async function readHeld(records: Records, runs: readonly ListedRun[]): Promise<Held[]> {
   const troubles = await readStepTroubles(records, runs)
   return runs.flatMap((run, at) =>
@@ -106,7 +117,10 @@ export function distinct(samples: readonly Pick<RunSample, 'runs'>[]): ListedRun
   return [...new Map(samples.flatMap(({ runs }) => runs).map((run) => [run.id, run])).values()]
 }
 
-/** Counts the entries of the index if the sample is full. Otherwise "at least 50" would stand beside a list of 905 runs. */
+/**
+ * Counts the runs that a sample stands for. If the sample is full, it counts the entries of the index, so that a
+ * finding does not say "at least 50" next to a list of 905 runs.
+ */
 export async function countAll(
   records: Records,
   { runs, isWhole }: RunSample,
@@ -121,7 +135,10 @@ export function byStart(a: ListedRun, b: ListedRun): number {
   return (a.record.startedAt ?? 0) - (b.record.startedAt ?? 0)
 }
 
-/** Puts the number of runs before the sentence that names one, together with the filter that lists them. One run needs neither. */
+/**
+ * Prefixes a sentence about one run with the number of affected runs, and attaches the filter that lists them. Both are
+ * omitted if exactly one run is affected.
+ */
 export function counting(
   { count, isWhole }: RunCount,
   predicate: string,

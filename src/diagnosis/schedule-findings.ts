@@ -1,5 +1,6 @@
 /**
- * Finds the one trouble that the list of schedules shows only to a reader who opens it: no worker sends them.
+ * Reports a set of schedules that no process runs `schedules.runWorker()` for. `millrace status` and the metrics call
+ * it, because otherwise only the list of schedules would show that problem.
  */
 import type { Backend } from '../contract/driver/driver.ts'
 import type { Finding } from '../contract/monitoring/finding.ts'
@@ -8,10 +9,13 @@ import { Schedules } from '../workflow/index.ts'
 import { onDriver } from './open.ts'
 import { unreadable } from './unchecked.ts'
 
-/** Paused and ended schedules need no worker, so the first one is not enough. */
+/** How many schedules to check. The first alone is not enough, because paused and ended schedules need no worker. */
 const SAMPLE = 100
 
-/** Never rejects: a failure becomes a finding. Healthy schedules cost one read. */
+/**
+ * Resolves to the findings of one `Schedules`. It never rejects, because a read error becomes a finding. Healthy
+ * schedules cost one read.
+ */
 export async function diagnoseSchedules(backend: Backend, name: string): Promise<Finding[]> {
   try {
     const { ready } = await onDriver(backend, SCHEDULES + name, (driver) => driver.stats())

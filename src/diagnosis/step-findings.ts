@@ -1,5 +1,6 @@
 /**
- * Words what holds up the open steps of a workflow's runs: their closures, the queues of their messages, or their child runs.
+ * Builds the findings for workflow steps that are held up: by a failing `run.do` callback, by the queue that handles
+ * their messages, or by a child run. `workflow-findings.ts` calls it.
  */
 
 import { FIX_THE_BUG } from '../contract/errors/bugs.ts'
@@ -20,15 +21,21 @@ import { age, count, duration, MINUTE_MS } from './words.ts'
 const OUTAGE = { predicate: 'wait out an outage', wait: 'has been in an outage', cure: 'Bring the service back.' }
 const BUG = { predicate: 'wait for a fix', wait: 'has had a bug', cure: FIX_THE_BUG }
 
-/** `rest` follows the name of the step, and `predicate` the number of runs. */
+/**
+ * The parts of a finding's text. `rest` follows the step's name, `predicate` follows the number of runs, and `cure` is
+ * the advice.
+ */
 type Words = Pick<WorkflowFinding, 'code' | 'severity'> & Record<'predicate' | 'rest' | 'cure', string>
 
-/** A bug and an outage have different cures. */
+/** Returns the wording for a step that waits for a bug fix, or for a service outage to end. */
 export function wordsOfOutage(isBug: boolean | undefined): typeof OUTAGE {
   return isBug ? BUG : OUTAGE
 }
 
-/** Gives one finding for each kind of trouble in each queue. The index has the outages of closures, so those are left out. */
+/**
+ * Returns one finding for each kind of problem in each queue. Outages of `run.do` callbacks are omitted, because
+ * `findOutages` reads those from the index of runs.
+ */
 export async function findStepTroubles(records: Records, sample: RunSample): Promise<WorkflowFinding[]> {
   const workflow = records.name.slice(WORKFLOW.length)
   const spread = spreadOverQueues(sample.runs.toSorted(byStart))
@@ -61,7 +68,10 @@ export async function findStepTroubles(records: Records, sample: RunSample): Pro
   return [...(await Promise.all(findings)).filter((each) => each !== undefined), ...(sample.isWhole ? [] : [gap])]
 }
 
-/** Names the step that has failed most often. */
+/**
+ * Picks the step that has failed most often, and words its finding. Returns no words if the retries are too harmless to
+ * report.
+ */
 async function judge(records: Records, retries: readonly Retry[], sample: RunSample): Promise<[Held, Words?]> {
   const worst = retries.reduce((one, other) => (other.failures > one.failures ? other : one))
   const isClosure = worst.queue === records.name

@@ -1,17 +1,18 @@
 /**
- * Makes rates of samples.
+ * Computes arrival, completion and failure rates from successive samples of a queue's counters. The diagnosis rules and
+ * the dashboard's charts use them.
  */
 import type { QueueStats } from '../contract/driver/driver.ts'
 import type { Sample } from './evidence.ts'
 
-/** A diagnosis looks back so far. A longer time would show a trouble long after its end. */
+/** The time window of a trend. A longer window would keep reporting a problem long after it ended. */
 const WINDOW_MS = 20_000
-/** A sample from before a longer gap says nothing of the present. */
+/** Samples from before a gap of this length are ignored, because they are too old to describe the present. */
 const MAX_GAP_MS = 300_000
-/** Samples that lie closer together give no rates. */
+/** The minimum time that samples must span to give meaningful rates. */
 const MIN_SPAN_MS = 900
 
-/** How many messages have become ready, and how many the consumers have ended. */
+/** How many messages became ready in a period, and how many were acked, forwarded or dead-lettered. */
 export interface Traffic {
   readonly arrived: number
   readonly finished: number
@@ -21,20 +22,22 @@ export interface Trend extends Traffic {
   readonly samples: readonly Sample[]
   readonly seconds: number
   readonly died: number
-  /** The attempts that have failed. If the store does not count them, only the last ones. */
+  /** The number of failed attempts. If the store does not count those, it is the number of new dead letters. */
   readonly failed: number
-  /** The mean number of claims. */
+  /** The mean number of claimed messages, as an estimate of the busy concurrency slots. */
   readonly lanes: number
 }
 
 /**
- * A delayed message arrives when it is due. So a queue that only collects reminders has no arrivals. The retries that an operator runs
- * at once are a backlog, and no rate with which the workers must keep up.
+ * Computes the traffic between two samples. A delayed message counts as arrived when it is due, so a queue that only
+ * collects reminders has no arrivals. Retries that an operator runs in bulk are not counted, because they are a one-off
+ * backlog and not a rate.
  */
 export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
   const done = to.ackedTotal + to.forwardedTotal - from.ackedTotal - from.forwardedTotal
   const removed = to.purgedTotal + to.cancelledTotal - from.purgedTotal - from.cancelledTotal - trimmedBetween(from, to)
-  // The totals do not say in which state a message was removed. So this takes it for delayed, as far as there were any.
+  // The totals do not say in which state a message was purged or cancelled. Assume that it was delayed, up to the
+  // number of delayed messages.
   const neverDue = Math.min(Math.max(0, removed), from.delayed)
   const byHand = (to.endedRetriesTotal ?? 0) - (from.endedRetriesTotal ?? 0)
   return {
@@ -43,7 +46,10 @@ export function trafficBetween(from: QueueStats, to: QueueStats): Traffic {
   }
 }
 
-/** At `retention.maxDead`, messages die although the number of dead letters stays the same. */
+/**
+ * Counts the new dead letters between two samples. It adds the trimmed ones, because at `retention.maxDead` the `dead`
+ * count no longer grows.
+ */
 export function deathsBetween(from: QueueStats, to: QueueStats): number {
   return to.dead - from.dead + trimmedBetween(from, to)
 }
@@ -56,7 +62,10 @@ function trimmedBetween(from: QueueStats, to: QueueStats): number {
   return (to.trimmedTotal ?? 0) - (from.trimmedTotal ?? 0)
 }
 
-/** The trend of the last samples, which come oldest first. `undefined` if they are too few. */
+/**
+ * Computes the trend of the most recent samples. `all` must be sorted oldest first. Returns `undefined` if the samples
+ * span too little time.
+ */
 export function trendOf(all: readonly Sample[]): Trend | undefined {
   const samples = recentOf(all)
   const [first, last] = [samples[0], samples.at(-1)]
@@ -71,7 +80,10 @@ export function trendOf(all: readonly Sample[]): Trend | undefined {
   }
 }
 
-/** Stops at a gap, at the beginning or the end of a pause, and where the queue was made anew. */
+/**
+ * Returns the samples within the trend's window. It does not reach back across a gap, a pause or resume, or a reset of
+ * the queue's counters.
+ */
 function recentOf(all: readonly Sample[]): readonly Sample[] {
   const now = all.at(-1)?.at ?? 0
   const first = all.findLastIndex(({ at, stats }, index) => {

@@ -1,6 +1,7 @@
 /**
- * The one way in which a diagnosis says that it has not read enough. Each face calls a queue or a workflow healthy only if it has no
- * finding. So a read that fails, or that stops at its bound, must give this finding, and never an empty result.
+ * Builds the `unchecked` finding, which says that a diagnosis could not read everything. The CLI, the dashboard and the
+ * metrics treat "no findings" as healthy. So a read that fails or stops at its limit must produce this finding, never
+ * an empty result.
  */
 import { BackendUnavailableError } from '../contract/errors/errors.ts'
 import type { Finding } from '../contract/monitoring/finding.ts'
@@ -10,7 +11,10 @@ import { headlineOf } from './errors.ts'
 
 export type Unchecked = Pick<Finding, 'severity' | 'sentence' | 'remedy'> & { readonly code: 'unchecked' }
 
-/** `what` is a plural that begins a sentence: `'The open runs'` */
+/**
+ * Builds the note for a read that stopped at its limit. `what` is a plural that starts the sentence, such as
+ * `'The open runs'`.
+ */
 export function partlyRead(what: string, advice: string): Unchecked {
   const sentence = `${what} were read only in part, so they may hide a problem.`
   return { code: 'unchecked', severity: 'note', sentence, remedy: { text: advice } }
@@ -26,7 +30,10 @@ export function unreadable(what: string, error: unknown): Unchecked {
   }
 }
 
-/** Leaves the notes of partial reads out where a graver finding calls for a look anyway. */
+/**
+ * Drops the notes about partial reads if there is a warning or an alarm, because the operator has to investigate
+ * anyway.
+ */
 export function withoutNeedlessNotes<F extends Pick<Finding, 'severity'> & { readonly code: string }>(
   findings: readonly F[],
 ): F[] {

@@ -1,21 +1,32 @@
 /**
- * Compares the reports of single workers, to find those whose calls all fail while the others succeed.
+ * Compares the reports of individual workers, to find workers whose calls all fail while the others succeed.
+ * `pipelines.ts` calls it.
  *
- * Only new messages count. A quicker worker may win all of those, and leave only the probes of failing keys to a healthy one.
+ * Only failures of new messages count. A faster worker may claim all new messages, and leave a healthy worker with only
+ * the probe calls for failing keys.
  */
 import type { StepDetails, StepReport } from '../contract/monitoring/report.ts'
 import { onlyFails } from '../engine/reports/health.ts'
 import type { WorkerState } from '../engine/reports/worker-state.ts'
 
-/** Workers notice the start and the end of an outage at different reports. */
+/**
+ * How long one worker must fail while another succeeds. Workers notice the start and the end of a shared outage at
+ * slightly different times.
+ */
 const MIN_OVERLAP_MS = 10_000
-/** A worker that only fails probes more often than this. */
+/**
+ * A worker whose calls all fail makes probe calls more often than this, so an older failure no longer counts as
+ * current.
+ */
 const MAX_SILENCE_MS = 60_000
-/** A healthy worker may get several bad messages in a row. Such bad luck must be less likely than this. */
+/**
+ * A worker counts as broken only if the probability that it merely received several bad messages in a row is below
+ * this.
+ */
 const MAX_CHANCE = 1e-6
 
 export interface BrokenWorker {
-  /** The option `consumer` of its queue. By default, its host and its process id. */
+  /** The worker's name: the `consumer` option of its queue, which defaults to its host name and process id. */
   readonly name: string
   readonly since: number
   readonly error: string
@@ -27,7 +38,7 @@ interface Reported {
   readonly worker: WorkerState
 }
 
-/** All reports must have the same steps. */
+/** Finds the broken workers among these reports, which must all have the same steps. */
 export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] {
   return reports.flatMap(({ worker, details }) => {
     const index = details.findLastIndex(onlyFails)
@@ -43,21 +54,29 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
 
 function wasHealthyMeanwhile(peer: WorkerState, worker: WorkerState, step: StepDetails): boolean {
   const { since, failedAt, reportedAt } = worker
-  // The report of a killed worker stays for a while. A peer that has begun to succeed since then has replaced that worker.
+  // A killed worker's report stays for a while. A peer that only began to succeed after that report is its replacement,
+  // so it proves nothing.
   if (peer.isFailing || peer.since > reportedAt) return false
   if (failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS && reportedAt - failedAt <= MAX_SILENCE_MS) return true
-  // Without an outage, nothing slows the worker. It may fail a whole backlog within one report, and then get only retries.
+  // Outside an outage, nothing slows a broken worker down. It may fail a whole backlog within one report interval, so
+  // do not require a long overlap.
   return !step.outage && (step.failed > 0 || peer.failedAt < since - MIN_OVERLAP_MS)
 }
 
-/** A quiet worker, or one with long calls, may have ended no call in its last report. An earlier success then counts. */
+/**
+ * Returns the call counts of one step. If no call ended in the last report, as in an idle or slow worker, an earlier
+ * success counts as one.
+ */
 function countsOf({ steps, details }: Reported, index: number, since: number): StepDetails {
   const step = details[index] as StepDetails
   const hasSucceeded = Boolean(steps[index]?.perSecond) || (step.succeededAt ?? 0) >= since
   return step.succeeded + step.failed + step.refused === 0 && hasSucceeded ? { ...step, succeeded: 1 } : step
 }
 
-/** Adds one failure, because a few successes do not prove that no call fails. */
+/**
+ * Estimates the failure rate of healthy workers. It adds one failure, because a few successes do not prove a rate of
+ * zero.
+ */
 function failedShareOf(steps: readonly StepDetails[]): number {
   const failed = steps.reduce((sum, step) => sum + step.failed, 1)
   return failed / steps.reduce((sum, step) => sum + step.succeeded, failed)

@@ -1,5 +1,6 @@
 /**
- * The actions of clients. Each names its method, its arguments and its work.
+ * The table of HTTP actions for producers and workers, such as `push`, `receive` and `ack`. Each entry has the HTTP
+ * method, the argument rules and the implementation. `serve()` and `dashboard()` both serve these routes.
  */
 import { boolean, integer, name, oneOf } from '../contract/validation/check-options.ts'
 import { enqueueOptions } from '../contract/validation/known-options.ts'
@@ -20,23 +21,32 @@ import { decodeToken } from './wire.ts'
 interface Action extends Signature {
   /** The request counts towards `maxWaiters`. */
   readonly waits?: boolean
-  /** The request claims messages. So it may make an ephemeral group, and HEAD may not stand for it. */
+  /** The request claims messages. So it may create an ephemeral group, and a HEAD request is refused. */
   readonly consumes?: boolean
-  /** For a batch: how many messages the request can move. */
+  /** For a batch action: returns the number of messages that the request can affect, for `authorizeBatch`. */
   readonly countOf?: (args: never) => number
-  /** Runs before a queue object first writes to its store. So a request that it refuses makes no queue. */
+  /**
+   * Validates the request before the queue object first writes to the store, so that a refused request does not create
+   * a queue.
+   */
   readonly check?: (open: OpenQueue<unknown>, args: never) => Promise<unknown>
-  /** `run` checks its messages and opens the queue, in place of the gateway. */
+  /** If `true`, `run` validates its messages and opens the queue itself, instead of the gateway. */
   readonly opensQueue?: boolean
-  /** Runs around the opening of the queue, which waits for the store. */
+  /**
+   * Wraps the opening of the queue, which may wait for the store. `stream` uses it to start its response in the
+   * meantime.
+   */
   readonly whileOpening?: <R>(httpCall: HttpCall, open: () => Promise<R>) => Promise<R>
-  /** Fulfils with the body of the response, unless it has written the response itself. */
+  /** Performs the action. Resolves to the response body, or to `undefined` if it has written the response itself. */
   readonly run: (context: Context, args: never) => Promise<object | undefined>
 }
 
 export interface ActionRoute extends Action {
   readonly path: string
-  /** The name that `authorize` gets. A batch has that of the single action, so one rule guards both. */
+  /**
+   * The action name that `authorize` receives. A batch route uses the name of its single action, so that one rule
+   * covers both.
+   */
   readonly action: HttpAction
 }
 

@@ -1,8 +1,9 @@
 /**
- * Bounds the bytes that all requests hold together. Clients decide how fast they send and read, so each could hold its bytes for long.
+ * Enforces `maxBufferedBytes`, the total size of the bodies that all requests hold in memory. Clients control how fast
+ * they send and read, so without this limit slow clients could exhaust the server's memory.
  */
 
-/** Smaller bodies always pass. Otherwise large pushes could keep a worker from its acks. */
+/** Bodies up to this size are exempt from the budget, so that large pushes cannot block a worker's acks. */
 export const SMALL_BYTES = 16_384
 
 export class Budget {
@@ -14,13 +15,18 @@ export class Budget {
     this.maxBytes = maxBytes
   }
 
-  /** A holder that is alone always has room. Otherwise a message larger than the budget could never pass. */
+  /**
+   * Whether `holder` may hold `bytes`. A sole holder always may, or a message larger than the budget could never pass.
+   */
   hasRoom(holder: object, bytes: number): boolean {
     const others = this.#used - (this.#shares.get(holder) ?? 0)
     return bytes <= SMALL_BYTES || others === 0 || others + bytes <= this.maxBytes
   }
 
-  /** Sets the share of a holder. Returns false, and changes nothing, if there is no room. */
+  /**
+   * Reserves `bytes` for `holder`, replacing its earlier reservation. Returns `false`, and changes nothing, if the
+   * budget is exhausted.
+   */
   tryHold(holder: object, bytes: number): boolean {
     if (!this.hasRoom(holder, bytes)) return false
     this.free(holder)

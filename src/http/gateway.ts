@@ -1,8 +1,9 @@
 /**
- * The work that `serve()` and `dashboard()` share: it gives each request an `HttpCall`, runs the actions, and ends all at a close.
+ * The request handling that `serve()` and `dashboard()` share. It creates an `HttpCall` for each request, runs actions,
+ * enforces `maxWaiters`, and aborts all requests on close.
  *
- * Each request has one signal, so a client that goes away and a server that closes are the same cancel. A request passes its
- * checks from the cheapest on, and reaches the store last. So a refused request changes nothing.
+ * Each request has one abort signal, which covers both a client disconnect and a server close. The checks run from the
+ * cheapest on, and the store is accessed last, so a refused request changes nothing.
  */
 import { EventEmitter } from 'node:events'
 import { abortable } from 'abort-controller-x'
@@ -20,10 +21,13 @@ import type { HttpAccess, HttpLimits } from './options.ts'
 import { GroupFinder, insideOf } from './queues.ts'
 import type { Transport } from './transport/transport.ts'
 
-/** Fulfils with the body of the response, unless it has written the response itself. */
+/** Handles a request. Resolves to the response body, or to `undefined` if it has written the response itself. */
 type Work = (httpCall: HttpCall) => Promise<object | undefined>
 
-/** Finds a queue or a topic in two phases. Only the second may wait for the store, because a stream begins meanwhile. */
+/**
+ * Finds a queue or a topic in two phases. Only the second phase may wait for the store, because a stream starts its
+ * response during that phase.
+ */
 type Find = () => Promise<() => Promise<Queue | Topic>>
 
 const MIB = 1_048_576
@@ -75,7 +79,10 @@ export class Gateway {
     this.shared = { options, hidePayloads, incoming, outgoing, settled: new EventEmitter() }
   }
 
-  /** Answers one request with the result or the error of `work`. Fulfils when the request holds nothing any more. */
+  /**
+   * Responds to one request with the result or the error of `work`. Resolves when the request has released all its
+   * resources.
+   */
   answer(transport: Transport, work: Work): Promise<void> {
     const cancel = new AbortController()
     if (this.#isClosed) cancel.abort()
@@ -95,7 +102,8 @@ export class Gateway {
     const args = (await readArguments(httpCall, access, route)) as never
     if (route.countOf) await this.#admitBatch(access, route.countOf(args), signal)
     const run = async (): Promise<object | undefined> => {
-      // Only the preparation may be cut short. An action must take the answer to its claim.
+      // Only the preparation is abandoned on abort. The action itself is awaited, because it must receive any claim
+      // that it has requested, in order to release it.
       const findInStore = await abortable(signal, find())
       const open = async () => this.#open(await findInStore(), route, access, args, httpCall)
       const context = await abortable(signal, route.whileOpening?.(httpCall, open) ?? open())
@@ -105,7 +113,10 @@ export class Gateway {
     return route.waits ? this.asWaiter(run) : run()
   }
 
-  /** Runs a request that may wait for long. Rejects at once if too many others do. */
+  /**
+   * Runs a long-lived request, such as a long poll or a stream. Rejects immediately if `maxWaiters` such requests are
+   * already open.
+   */
   async asWaiter<T>(run: () => Promise<T>, maxWaiters = this.shared.options.maxWaiters): Promise<T> {
     if (this.#waiters >= maxWaiters)
       throw new Refusal(
@@ -120,7 +131,7 @@ export class Gateway {
     }
   }
 
-  /** Ends all requests, and refuses later ones. Fulfils when they have their answers. */
+  /** Aborts all requests, and refuses later ones. Resolves when all have been responded to. */
   async close(): Promise<void> {
     this.#isClosed = true
     for (const cancel of this.#answers.keys()) cancel.abort()
@@ -135,7 +146,7 @@ export class Gateway {
     throw new Refusal('FORBIDDEN', `you may not ${action} a batch of ${count} on queue ${describeValue(queue)}`)
   }
 
-  /** Finds the group of a topic, and waits until the store has the queue. */
+  /** Resolves the request's group if `found` is a topic, and waits until the queue is open in the store. */
   async #open(
     found: Queue | Topic,
     route: ActionRoute,

@@ -1,7 +1,8 @@
 /**
- * One request and its response.
+ * `HttpCall` manages one HTTP request: it writes JSON, event streams and errors through a `Transport`, and accounts for
+ * the bytes in `maxBufferedBytes`. `gateway.ts` creates one for each request.
  *
- * All text becomes a buffer before it waits for the client. So a slow client holds no part of the heap.
+ * Response text is converted to a `Buffer` before it waits for the client, so a slow client holds no JavaScript heap.
  */
 import type { EventEmitter } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -24,7 +25,7 @@ const HEARTBEAT = Buffer.from(':\n\n')
 /** The objects that all requests to one server share. */
 export interface Shared {
   readonly options: Required<HttpLimits>
-  /** No payload, header, cursor, progress or result may leave. */
+  /** If `true`, no response may contain a payload, header, cursor, progress or result. */
   readonly hidePayloads: boolean
   readonly incoming: Budget
   readonly outgoing: Budget
@@ -34,7 +35,7 @@ export interface Shared {
 
 /** The objects that an action works with. */
 export interface Context {
-  /** Only `push` can get a topic in its place. */
+  /** The request's queue. For `push` only, this may really be a `Topic`. */
   readonly queue: Queue
   readonly open: OpenQueue<unknown>
   readonly httpCall: HttpCall
@@ -50,15 +51,18 @@ export function formatEvent(type: string, data: object): Buffer {
 
 export class HttpCall {
   readonly transport: Transport
-  /** Aborts when the client goes away, or the server closes. */
+  /** Aborts when the client disconnects, or the server closes. */
   readonly signal: AbortSignal
   readonly shared: Shared
-  /** The warnings of the request's queue, once the server knows it. */
+  /** Where to report unexpected errors: the warnings of the request's queue, once that is known. */
   warnings: Warnings | undefined
-  /** The request is for an event stream. The path decides, because a request may fail before the server finds its route. */
+  /**
+   * `true` if the request asks for an event stream. It is derived from the path, because a request may fail before its
+   * route is found.
+   */
   isForEvents: boolean
   readonly #finished = Promise.withResolvers<void>()
-  /** Runs while the response is an event stream. */
+  /** The keep-alive timer. It is set once the response has started as an event stream. */
   #heartbeat: NodeJS.Timeout | undefined
 
   constructor(transport: Transport, signal: AbortSignal, shared: Shared) {
@@ -66,16 +70,19 @@ export class HttpCall {
     this.signal = signal
     this.shared = shared
     this.isForEvents = /^[^?]*\/(stream|run-events)\/?(\?|$)/.test(transport.url)
-    // With `no-transform`, a proxy does not collect events in order to compress them.
+    // `no-transform` keeps proxies from buffering events in order to compress them.
     transport.setHeader('cache-control', 'no-store, no-transform')
   }
 
-  /** Fulfils when the request has its answer. */
+  /** Resolves when the response is complete. */
   get finished(): Promise<void> {
     return this.#finished.promise
   }
 
-  /** Answers with the body that `work` gives, or with its error. Then frees all that the request holds. */
+  /**
+   * Responds with the body that `work` resolves to, or with its error. Then frees the request's timers and buffer
+   * reservations.
+   */
   async run(work: (httpCall: HttpCall) => Promise<object | undefined>): Promise<void> {
     try {
       this.signal.throwIfAborted()
@@ -91,7 +98,10 @@ export class HttpCall {
     }
   }
 
-  /** Writes the head of a response, and returns its body. */
+  /**
+   * Reserves buffer capacity for `bytes`, writes the status and the headers, and returns `bytes`. Throws a `BUSY` error
+   * if there is no capacity.
+   */
   begin(status: number, bytes: Buffer, headers: HeaderValues): Buffer {
     if (!this.tryHold(bytes.length)) throw busyError(this.shared.outgoing.maxBytes)
     this.transport.begin(status, { ...headers, 'content-length': bytes.length })
@@ -102,30 +112,33 @@ export class HttpCall {
     return this.begin(status, body instanceof Buffer ? body : formatJson(body), { 'content-type': 'application/json' })
   }
 
-  /** Sends the results of a batch. They need no room, because a client takes status 429 to mean that nothing has changed. */
+  /**
+   * Sends the results of a batch that has already taken effect. It bypasses `maxBufferedBytes`, because status 429
+   * would tell the client that nothing has changed.
+   */
   confirm(body: object): undefined {
     const bytes = formatJson(body)
     this.transport.begin(200, { 'content-type': 'application/json', 'content-length': bytes.length })
     this.transport.end(bytes)
   }
 
-  /** Writes the head of an event stream, unless it has begun. */
+  /** Starts the response as a server-sent event stream, unless the response has already started. */
   beginEvents(): void {
     const { transport } = this
     if (transport.hasBegun) return
-    // Without the second header, nginx holds events back.
+    // `x-accel-buffering: no` keeps nginx from buffering the events.
     transport.begin(200, { 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' })
     transport.flush()
     const beat = () => transport.isFull || transport.send(HEARTBEAT)
     this.#heartbeat = setInterval(beat, this.shared.options.heartbeatMs)
   }
 
-  /** Reserves room for `bytes` of the response, in place of the earlier ones. */
+  /** Tries to reserve `bytes` of `maxBufferedBytes` for the response, replacing this request's earlier reservation. */
   tryHold(bytes: number): boolean {
     return this.shared.outgoing.tryHold(this, bytes)
   }
 
-  /** Waits until `tryHold` succeeds. Rejects at the instant `endsAt` of `performance.now()`, and when the signal aborts. */
+  /** Waits until `tryHold` succeeds. Rejects at `endsAt`, a `performance.now()` time, or when the signal aborts. */
   async hold(bytes: number, endsAt: number): Promise<void> {
     while (!this.tryHold(bytes)) {
       if (performance.now() >= endsAt) throw busyError(this.shared.outgoing.maxBytes)
@@ -137,11 +150,14 @@ export class HttpCall {
     this.shared.outgoing.free(this)
   }
 
-  /** Fulfils with true when the bytes have left for the client. After false, the response is cut. */
+  /**
+   * Writes part of the response. Resolves to `true` once the bytes are sent. If that fails, it aborts the response, and
+   * resolves to `false`.
+   */
   async write(bytes: Buffer): Promise<boolean> {
     const written = Promise.withResolvers<boolean>()
     const forget = onAbort(this.signal, () => written.resolve(false))
-    // Without a deadline, the client could keep its room for ever.
+    // The write has a timeout, because a client that stops reading would otherwise keep its buffer reservation forever.
     if (!this.signal.aborted) void this.transport.write(bytes, this.shared.options.bodyTimeoutMs).then(written.resolve)
     const isWritten = await written.promise
     forget()
@@ -149,24 +165,28 @@ export class HttpCall {
     return isWritten
   }
 
-  /** A small body goes out although the server closes, because it may confirm a change. */
+  /** Ends the response. A small body is sent even while the server closes, because it may confirm a change. */
   async #end(body: Buffer | undefined): Promise<void> {
     const isLarge = body !== undefined && body.length > SMALL_BYTES
     if (isLarge) await this.write(body)
     this.transport.end(isLarge ? undefined : body)
   }
 
-  /** Ends the response with an error, in the form that the client can still read. */
+  /**
+   * Ends the response with an error, in whatever form is still possible: an error status, a final event, or an aborted
+   * connection.
+   */
   #fail(error: unknown): void {
     const { transport } = this
     const cause = this.signal.aborted && isAbortError(error) ? new ClosedError('the server') : error
     const { status, body } = reportError(cause, transport, this.warnings)
     const isPassing = status === 429 || status === 503
     if (this.#heartbeat) transport.end(formatEvent('end', body))
-    // A listing has begun. The client must not take its first part for the whole.
+    // Part of a listing has been sent. Abort the connection, so that the client does not mistake it for the whole.
     else if (transport.hasBegun) transport.cut()
     else if (isPassing && this.isEventSource) {
-      // An `EventSource` connects again after the end of a stream, but never after another status than 200.
+      // Report a temporary error as an event with status 200, because an `EventSource` never reconnects after any other
+      // status.
       this.beginEvents()
       transport.end(Buffer.from(`retry: ${RETRY_AFTER_SECONDS * 1_000}\n${formatEvent('reconnecting', body)}`))
     } else {
@@ -175,7 +195,7 @@ export class HttpCall {
     }
   }
 
-  /** An `EventSource` hides the status of a response from its page. */
+  /** Whether the client seems to be an `EventSource`, which cannot see the status of a response. */
   get isEventSource(): boolean {
     return this.isForEvents && Boolean(this.transport.headers['accept']?.includes('text/event-stream'))
   }

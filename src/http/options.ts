@@ -1,5 +1,6 @@
 /**
- * The public types of the HTTP server. They name no type of hono or of Node, so a program compiles without them.
+ * The public option and result types of `serve()`. They use no types from Hono or Node, so an application compiles
+ * without those type packages.
  */
 import type { Queue } from '../queue.ts'
 import type { Topic } from '../topic.ts'
@@ -7,7 +8,10 @@ import type { Topic } from '../topic.ts'
 /** A `Queue` or a `Topic`, whatever the type of its payloads. */
 export type Served = Pick<Queue, 'name' | 'stats'> | Pick<Topic, 'name' | 'groups'>
 
-/** The last part of a path: `/queues/orders/push`, or `/queues/orders/batch/push`. The last five are read-only. */
+/**
+ * The action that a request performs. It is the last segment of the path, as in `/queues/orders/push` or
+ * `/queues/orders/batch/push`. `stats`, `peek`, `dead-letters`, `explain` and `outcome` are read-only.
+ */
 export type HttpAction =
   | 'push'
   | 'receive'
@@ -22,14 +26,14 @@ export type HttpAction =
   | 'explain'
   | 'outcome'
 
-/** What a client wants to do. */
+/** Describes a request for your `authorize` function: which action the client wants to perform on which queue. */
 export interface HttpAccess {
   /**
    * The method, the URL and the headers. It has no body, because the server reads none before you allow it. If the client
    * has sent no `Authorization` header, `?access_token=KEY` shows as `Authorization: Bearer KEY`.
    */
   readonly request: Request
-  /** The decoded name from the path. There may be no such queue or topic. */
+  /** The URL-decoded name of the queue or topic in the path. It may not exist. */
   readonly queue: string
   readonly action: HttpAction
   /** The group of a topic, from the query. `receive` and `stream` create a new group only if the topic is `ephemeral`. */
@@ -46,26 +50,40 @@ export interface HttpOptions {
   /** Runs first for each request. Any result other than `true` refuses the request with status 403. If it throws, the status is 500. */
   readonly authorize: (access: HttpAccess) => boolean | PromiseLike<boolean>
   /**
-   * Limits batches. It runs when `authorize` has allowed a batch route and the server has read the body, and it refuses as
-   * `authorize` does. `count` is the number of messages, or the `limit` of `batch/receive`. Default: all batches pass.
+   * Decides whether to allow a batch of a given size. It runs after `authorize` has allowed a batch route and the
+   * server has read the body. Any result other than `true` refuses the request with status 403. `count` is the number
+   * of messages, or the `limit` of `batch/receive`. Default: all batches are allowed.
    */
   readonly authorizeBatch?: (access: HttpAccess & { readonly count: number }) => boolean | PromiseLike<boolean>
   /** The address to listen on. Default `'127.0.0.1'`: only this machine can connect. */
   readonly host?: string
-  /** Default 0: the system chooses a free port, and `url` names it. */
+  /**
+   * The port to listen on. Default 0: the operating system picks a free port, which you can read from the server's
+   * `url`.
+   */
   readonly port?: number
-  /** A larger body gets status 413. It also bounds the response of `batch/receive`. Default 1,048,576, which is 1 MiB. */
+  /**
+   * The maximum size of a request body. A larger body gets status 413. It also limits the response of `batch/receive`.
+   * Default 1,048,576 (1 MiB).
+   */
   readonly maxBodyBytes?: number
-  /** How many `receive`, `stream` and `outcome` requests may be open at once. One more gets status 429. Default 1,000. */
+  /**
+   * How many `receive`, `stream` and `outcome` requests may be open at once. Further requests get status 429. Default
+   * 1,000.
+   */
   readonly maxWaiters?: number
   /**
-   * How many bytes of bodies the server holds for all requests together, and as many again for responses. Beyond that a push
-   * gets status 429, and a response waits. Bodies of up to 16 KiB always pass. Default: 64 MiB, or 64 times a larger `maxBodyBytes`.
+   * The maximum total size of the request bodies that the server holds in memory. Responses have a separate budget of
+   * the same size. When a budget is exhausted, a push gets status 429, and a response waits. Bodies of up to 16 KiB are
+   * exempt. Default: 64 MiB, or 64 times `maxBodyBytes` if that is more.
    */
   readonly maxBufferedBytes?: number
   /** The server disconnects a client that sends no byte of its body for this long, or reads none of a large response. Default 30,000. */
   readonly bodyTimeoutMs?: number
-  /** How many open queues and topics the function `queues` may have returned. Another name gets status 429. Default 10,000. */
+  /**
+   * If `queues` is a function: the maximum number of open queues and topics that it may have returned. A request for a
+   * further name gets status 429. Default 10,000.
+   */
   readonly maxQueues?: number
   /**
    * How long an idle connection stays open. It must be longer than the idle timeout of your proxy. Default 620,000, a little over ten
@@ -73,8 +91,9 @@ export interface HttpOptions {
    */
   readonly keepAliveMs?: number
   /**
-   * The origins whose pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'` for all. The pages
-   * of other origins can make no changes. The dashboard takes changes only from an origin that is listed by name. Default: none.
+   * The origins whose web pages may read responses (CORS, without cookies), such as `'https://app.example'`, or `'*'`
+   * for all. Pages of other origins cannot make changes either. In `dashboard()`, `'*'` allows only reads, and changes
+   * need an origin that is listed by name. Default: none.
    */
   readonly allowOrigins?: readonly string[]
   /** Milliseconds between the comments that keep a quiet stream open. Keep it below the read timeout of your proxy. Default 15,000. */
@@ -88,10 +107,11 @@ export interface HttpServer extends AsyncDisposable {
   /** Where the server listens, such as `http://127.0.0.1:8080`. */
   readonly url: string
   /**
-   * Stops listening, and ends all waiters and streams. Pushes and settlements that have reached their queue get a response.
+   * Stops listening, and ends all waiting requests and streams. Pushes and settlements that have already reached their
+   * queue still get a response.
    *
-   * Resolves when the server has released each message that it had not yet written to a client. Never rejects. Your queues
-   * stay open, and clients keep the messages that they have. A second call is harmless.
+   * Resolves once every message that was claimed but not yet sent to a client has been released. Never rejects. Your
+   * queues stay open, and clients keep the messages that they have received. A second call is harmless.
    */
   close(): Promise<void>
 }

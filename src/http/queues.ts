@@ -1,5 +1,6 @@
 /**
- * Finds the queues, topics and groups that clients name. Clients choose the names, so each collection here has a bound.
+ * Resolves the names in HTTP requests to the application's queues, topics and groups. Clients choose the names, so
+ * every cache here has a size limit.
  */
 import { unescape as percentDecode } from 'node:querystring'
 import { fromOtherCopy } from '../contract/errors/error-base.ts'
@@ -12,7 +13,10 @@ import { Topic } from '../topic.ts'
 import { Refusal } from './errors.ts'
 import type { HttpOptions } from './options.ts'
 
-/** A group's queue object needs no `close()`, so the server can forget the oldest. */
+/**
+ * The maximum number of cached groups per topic. The oldest can simply be dropped, because a group's queue object needs
+ * no `close()`.
+ */
 const MAX_KEPT_GROUPS = 1_000
 
 export const queuesRule: Rule = (value, field) => {
@@ -27,7 +31,10 @@ function isServed(value: unknown): value is Queue | Topic {
   return value instanceof Queue || value instanceof Topic
 }
 
-/** The server needs the inside of a queue, which only its own copy of Millrace can reach. */
+/**
+ * Throws for a queue from another installed copy of Millrace, because the server needs internals that only the same
+ * copy can access.
+ */
 function refuseOtherCopy(value: unknown, field: string): void {
   if (isServed(value) || typeof (value as { source?: unknown } | undefined)?.source !== 'function') return
   throw new InvalidOptionError(field, value, 'a queue or a topic', fromOtherCopy(`a queue in ${field}`))
@@ -39,16 +46,19 @@ export function insideOf(queue: Queue | Topic): OpenQueue<unknown> {
 
 export class QueueFinder {
   readonly options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>
-  /** The objects that `queues` has given, by the name in the first request for each. */
+  /**
+   * The queues that the `queues` function has returned, by the name in the first request for each. `maxQueues` limits
+   * their number.
+   */
   readonly #returned = new Map<string, WeakRef<OpenQueue<unknown>>>()
-  /** The function may return one object for many names. */
+  /** The objects that are already in `#returned`. The `queues` function may return one object for many names. */
   readonly #counted = new WeakSet<Queue | Topic>()
 
   constructor(options: Pick<Required<HttpOptions>, 'queues' | 'maxQueues'>) {
     this.options = options
   }
 
-  /** Calls no function of the program, so it may run before `authorize`. */
+  /** Finds a queue if `queues` is an array. It calls no application code, so it may run before `authorize`. */
   findInList(name: string): Queue | Topic | undefined {
     const { queues } = this.options
     return typeof queues === 'function' ? undefined : (queues.find((each) => each.name === name) as Queue | Topic)
@@ -66,9 +76,12 @@ export class QueueFinder {
     return found
   }
 
-  /** Throws for a name that the function must not get. */
+  /**
+   * Throws for a name that must not be passed to the `queues` function: a reserved name, or a new name beyond
+   * `maxQueues`.
+   */
   #admit(name: string): void {
-    // The function may tidy a name up, and so make a reserved one of it.
+    // Normalise the name first, because the `queues` function may do the same, and so turn it into a reserved name.
     if (isReserved(percentDecode(name).normalize('NFKC').trim().toLowerCase()))
       throw new Refusal('FORBIDDEN', `Millrace reserves the name ${describeValue(name)}`)
     const { maxQueues } = this.options
@@ -81,16 +94,16 @@ export class QueueFinder {
 }
 
 export class GroupFinder {
-  /** Each new queue object costs requests to the store. */
+  /** The cached queue objects of each topic's groups. Creating such an object costs store requests. */
   readonly #groups = new WeakMap<Topic, Map<string, Queue>>()
 
   /**
-   * Makes a new group only for a consumer of an ephemeral topic. Any other group that a client has invented or mistyped would
-   * collect messages for ever.
+   * Resolves to the queue of a topic's group. It creates a missing group only for a consumer of an ephemeral topic,
+   * because a mistyped group of any other topic would collect messages forever.
    */
   async find(topic: Topic, name: string, consumes: boolean): Promise<Queue> {
     const groups = this.#groups.getOrInsertComputed(topic, () => new Map<string, Queue>())
-    // Reads the store each time, because another process may have removed the group.
+    // Check the store on every request, because another process may have removed the group.
     if (!(consumes && (await isEphemeral(topic))) && !(await hasGroup(topic, name))) {
       const cure = consumes ? '. Create it with topic.group(), or make the topic ephemeral' : ''
       throw new Refusal('NOT_FOUND', `topic ${describeValue(topic.name)} has no such group${cure}`)
@@ -104,7 +117,10 @@ export class GroupFinder {
   }
 }
 
-/** The dashboard opens a topic without its options. This read does not make the topic in the store. */
+/**
+ * Whether a topic is ephemeral. It may have to read the store, because the dashboard opens topics without their
+ * options. That read does not create the topic.
+ */
 async function isEphemeral(topic: Topic): Promise<boolean> {
   const open = insideOf(topic)
   if (open.isEphemeral || open.isReady) return open.isEphemeral
@@ -114,7 +130,7 @@ async function isEphemeral(topic: Topic): Promise<boolean> {
 async function hasGroup(topic: Topic, name: string): Promise<boolean> {
   const open = insideOf(topic)
   if (!open.isReady) {
-    // `topic.groups()` would make the topic in the store.
+    // Ask the driver first, because `topic.groups()` would create the topic in the store.
     const stored = await open.request((driver) => driver.groups())
     if (stored.length === 0 && !open.isReady) return false
   }

@@ -1,7 +1,8 @@
 /**
- * Listings and outcomes. They show stored bytes, so they read the store and not the decoded values of a `Queue`.
+ * The read-only HTTP actions `peek`, `dead-letters`, `explain` and `outcome`. Listings return stored bytes, so they
+ * read from the driver instead of using the decoded values of a `Queue`.
  *
- * A listing of large payloads does not fit into memory. So it reads a few messages, and writes them before it reads more.
+ * A listing of large payloads may not fit into memory, so it is streamed a few messages at a time.
  */
 import { storedJson, stringify } from '../contract/codecs/codec.ts'
 import type { Page, Paged, QueueDriver, StoredMessage } from '../contract/driver/driver.ts'
@@ -17,9 +18,12 @@ import { showMessage } from './wire.ts'
 
 const DEFAULT_LIMIT = 20
 export const STATES = ['ready', 'delayed', 'claimed'] as const
-/** A shorter listing goes out in one piece, so an error on the way still gets its status. */
+/**
+ * A listing is buffered up to this size before any of it is sent, so that an error in a short listing still gets an
+ * error status.
+ */
 const PIECE_BYTES = 262_144
-/** The error of a result may quote it. */
+/** The fields that `hidePayloads` removes. `resultError` is included, because it may quote the result. */
 const CONTENT = new Set(['bytes', 'headers', 'progress', 'cursor', 'log', 'result', 'resultError'])
 
 type Listed = Pick<StoredMessage, 'bytes'>
@@ -69,7 +73,7 @@ async function* messagesOf(open: OpenQueue<unknown>, reads: readonly ReadPage[],
   }
 }
 
-/** Leaves out all that `hidePayloads` hides. */
+/** Removes the fields and the quoted values that `hidePayloads` hides. */
 function withoutContent(value: object): object {
   return withoutQuotes(Object.fromEntries(Object.entries(value).filter(([field]) => !CONTENT.has(field))))
 }

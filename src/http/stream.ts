@@ -1,7 +1,8 @@
 /**
- * Sends the messages of a queue as Server-Sent Events.
+ * The HTTP action `stream`: delivers the messages of a queue as server-sent events.
  *
- * It claims one message at a time, and only when the socket has taken the last one. So a slow client fills no buffer here.
+ * It claims one message at a time, and only after the socket has accepted the previous one. So a slow client causes
+ * backpressure instead of filling a buffer.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Claim } from '../contract/driver/driver.ts'
@@ -14,13 +15,22 @@ import { describeSafely } from './errors.ts'
 import { type Context, formatEvent, type HttpCall } from './http-call.ts'
 import { encodeToken, showDelivery } from './wire.ts'
 
-/** The pause before a stream reads whether a claim is still live. It doubles, because most work is short. */
+/**
+ * The first delay before a stream checks whether a delivered message is still claimed. It starts short because most
+ * work is short, and then doubles.
+ */
 const FIRST_POLL_MS = 100
 const MAX_POLL_MS = 5_000
-/** How long a new stream keeps its status back while its queue opens. A refusal of the store comes sooner. */
+/**
+ * How long a new stream delays its status line while its queue opens, so that a quick refusal by the store can still
+ * set an error status.
+ */
 const OPENING_MS = 500
 
-/** Tries to open a queue until the store answers. Meanwhile the stream begins, because an `EventSource` gives up at status 503. */
+/**
+ * Opens the queue, and retries while the store is unavailable. The event stream starts in the meantime, because an
+ * `EventSource` gives up at status 503.
+ */
 export async function openForStream<R>(httpCall: HttpCall, open: () => Promise<R>): Promise<R> {
   const { transport, signal } = httpCall
   const patience = setTimeout(() => {
@@ -43,7 +53,10 @@ export async function openForStream<R>(httpCall: HttpCall, open: () => Promise<R
   }
 }
 
-/** Runs until the client goes away, or the server or the queue closes. Then it holds no claim, and rejects with the reason. */
+/**
+ * Streams messages until the client disconnects, or the server or the queue closes. It then releases unsent claims, and
+ * rejects with the reason.
+ */
 export async function stream(context: Context, { credit = 1, autoAck = false }): Promise<never> {
   const { open, httpCall } = context
   open.assertOpen()
@@ -75,7 +88,10 @@ async function nextClaim(consumer: Consumer<unknown>): Promise<Claim | undefined
     if (next.value.held.tryDeliver()) return next.value.held.handOver()
 }
 
-/** Sends the events that a subscriber must know. Returns false for those of which the process must warn too. */
+/**
+ * Forwards connection and `gap` events to the client. Returns `false` for events that this process should still warn
+ * about itself.
+ */
 function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
   const send = (data: object) => transport.send(formatEvent(event.type, data))
   if (event.type === 'reconnecting') send({ message: describeSafely(event.error, transport) })
@@ -84,7 +100,10 @@ function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
   return event.type === 'gap'
 }
 
-/** Counts the unsettled messages of a stream. No hint says that another server has settled one, so it polls too. */
+/**
+ * Limits the number of unsettled messages of a stream to its `credit`. It also polls the store, because there is no
+ * notification when another server settles a message.
+ */
 class Credit {
   readonly context: Context
   readonly limit: number
@@ -96,7 +115,7 @@ class Credit {
     this.limit = limit
   }
 
-  /** Fulfils when the client has room for another message. */
+  /** Tracks a delivered message. Resolves when the client has credit for another message. */
   async add(claim: Delivered): Promise<void> {
     this.#room = Promise.withResolvers<void>()
     void this.#watch(claim.id, encodeToken(claim), claim.claimedAt)
@@ -126,7 +145,7 @@ class Credit {
         const now = await open.request((driver) => driver.explain(id))
         if (now.state !== 'claimed' || now.claimedAt > claimedAt) end()
       } catch {
-        // The watch has ended, or the backend is down. The consumer reports the latter.
+        // Either the watch was aborted, or the store is down, which the consumer reports.
       }
     }
   }

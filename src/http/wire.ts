@@ -1,6 +1,4 @@
-/**
- * Messages and tokens as clients see them.
- */
+/** The JSON format in which HTTP clients receive messages, and the opaque token with which they settle a claim. */
 
 import { asBuffer, storedJson } from '../contract/codecs/codec.ts'
 import type { Claim } from '../contract/driver/driver.ts'
@@ -13,17 +11,20 @@ import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { withValues } from '../engine/store/stored-result.ts'
 import { Refusal } from './errors.ts'
 
-/** No backend makes a longer token. On etcd a part of it goes into a key. */
+/**
+ * The maximum length of a backend's claim token. Longer ones are refused, because on etcd a part of the token goes into
+ * a key.
+ */
 const MAX_TOKEN_LENGTH = 1_024
-/** The flags that follow the attempt in a token. */
+/** The values of the flag that follows the attempt in an encoded token. */
 const [REPORTED, AWAITED] = [1, 2]
 
-/** The parts of a claim that a settlement needs. The client keeps them, so the server need not. */
+/** The data that is needed to settle a claim. It is encoded in the client's token, so the server keeps no state. */
 export type ClaimToken = Pick<Claim, 'id' | 'token' | 'attempt'> & {
   readonly isReported?: true
-  /** Something waits for the message. That holds for each reported one. */
+  /** A caller waits for the message's outcome. This is always set if `isReported` is. */
   readonly isAwaited?: true
-  /** Only for a message with a time to live or a next slot. */
+  /** Present only if the message has a TTL, or if its schedule has a next occurrence. */
   readonly deadline?: Deadline
 }
 
@@ -54,7 +55,7 @@ export function encodeToken({ id, token, attempt, isReported, isAwaited, deadlin
   return Buffer.from(JSON.stringify([id, token, attempt, ...rest])).toString('base64url')
 }
 
-/** Checks only the shape. The store decides whether the claim is live. */
+/** Decodes a client's token, and validates only its shape. The store decides whether the claim is still valid. */
 export function decodeToken(encoded: string, field = 'token'): ClaimToken {
   try {
     const [id, token, attempt, flag, ...instants] = JSON.parse(Buffer.from(encoded, 'base64url').toString())
@@ -65,7 +66,8 @@ export function decodeToken(encoded: string, field = 'token'): ClaimToken {
     if (typeof token === 'string' && token.length <= MAX_TOKEN_LENGTH)
       return { id, token, attempt, ...reported, ...awaited, ...deadlineOf(instants) }
   } catch {
-    // All bad tokens get the same error. It shows none, because a client may have sent its key by mistake.
+    // Fall through, so that all invalid tokens get the same error. It does not quote the token, which may be an access
+    // key that was sent by mistake.
   }
   throw new Refusal('INVALID_OPTION', `${field} must be the token of a delivery, whole and unchanged`)
 }
@@ -74,7 +76,10 @@ export function showDelivery(open: OpenQueue<unknown>, claim: Claim): object {
   return { ...showMessage(open, claim), token: encodeToken(tokenOf(claim)) }
 }
 
-/** Shows a message with its payload as it is stored. A decode would round numbers, and may give a value that is no JSON. */
+/**
+ * Converts a message for a response, with its payload as stored. Decoding it would round numbers, and could produce a
+ * value that is not JSON.
+ */
 export function showMessage(
   { codec }: OpenQueue<unknown>,
   { bytes, ...message }: { readonly bytes: Uint8Array },

@@ -1,13 +1,14 @@
 /**
- * The dashboard in the browser. Each folder uses only those below it, except that dialogs are made of parts:
+ * The entry point of the dashboard's web UI, a Preact app that `http/dashboard/page-files.ts` bundles. Each folder
+ * imports only those below it, except that dialogs also use `parts`:
  *
- *   shell/     the top bar, the form for the key, and the view for each address. Read app.tsx first
- *   views/     one folder for each kind of thing: queues, messages, workflows, schedules
- *   parts/     the pieces that views share: findings, tables, charts, states. They open dialogs
- *   dialogs/   the questions before a change
- *   state/     requests, polling, the address, the key, and the changes themselves
- *   text/      pure functions: addresses, numbers, sentences
- *   styles/    read tokens.css first
+ *   shell/     the top bar, the login form and the router. Read app.tsx first
+ *   views/     the pages for queues, messages, dead letters, workflows and schedules
+ *   parts/     shared components: findings, tables, charts, loading states
+ *   dialogs/   confirmation and input dialogs
+ *   state/     requests, polling, navigation, the access key and the write actions
+ *   text/      pure functions that format URLs, numbers and sentences
+ *   styles/    the CSS. Read tokens.css first
  */
 import { render } from 'preact'
 import { App } from './shell/app.tsx'

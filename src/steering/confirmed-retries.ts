@@ -1,6 +1,6 @@
 /**
- * Runs or gives up the retries that a person has confirmed. While that person has read the question, many have failed again, and wait
- * anew. So this follows each message by its id.
+ * Runs or dead-letters the retries that a user has confirmed, for `retries.ts`. While the confirmation prompt was open,
+ * many of those messages may have failed again and got a new due time. So each message is looked up again by its id.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/driver/waiting-retries.ts'
@@ -8,19 +8,19 @@ import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { endRetries, seenOf } from '../queue/retries.ts'
 
 const AT_ONCE = 50
-/** A give-up looks so often, and at this interval, for the messages that were running. */
+/** How many times "give up" checks again, `LOOK_MS` apart, for messages that were being handled. */
 const LOOKS = 20
 const LOOK_MS = 100
 
 export interface Confirmed {
   readonly retries: readonly SeenRetry[]
-  /** Whether a message still has the error that the person has chosen. */
+  /** Whether a message still has the error that the user selected. */
   readonly fits: (retry: StoredMessage) => boolean
-  /** That of the queue's counts before the listing. */
+  /** The queue's `endedRetriesTotal` counter from before the retries were listed. */
   readonly endedRetriesTotal: number | undefined
 }
 
-/** Says how close a queue is to the number of dead letters that it keeps. */
+/** The current number of dead letters in a queue, and the maximum number that it keeps. */
 export interface LetterLimit {
   readonly dead: number
   readonly maxDead: number
@@ -32,17 +32,18 @@ export async function readLetterLimit(queue: OpenQueue<unknown>): Promise<Letter
   return { maxDead, dead: (await queue.request((driver) => driver.stats())).dead }
 }
 
-/** Resolves to how many messages it has changed. */
+/** Makes the confirmed retries ready or dead, and resolves to the number of messages that it changed. */
 export async function endConfirmed(queue: OpenQueue<unknown>, confirmed: Confirmed, end: RetryEnd): Promise<number> {
   const { retries, fits, endedRetriesTotal } = confirmed
   let count = 0
-  /** Resolves to the retries that may need another look. */
+  /** Changes one page of retries, and resolves to those that must be checked again. */
   async function endPage(page: readonly SeenRetry[]): Promise<SeenRetry[]> {
     const found = await Promise.all(
       page.map(({ id }) => queue.request((driver) => driver.inspect(id, { withoutPayload: true }))),
     )
     const open = found.flatMap((each) => (each && each.state !== 'dead' && each.attempt > 1 && fits(each) ? each : []))
-    // A colleague may have run or requeued the messages. Then only the listed waits end. The count comes last, so it covers the reads.
+    // If the counter shows that another operator has run or requeued retries, change only the exact waits that were
+    // listed. The counter is read after the messages, so that it covers changes during those reads.
     const { endedRetriesTotal: total = 0 } = await queue.request((driver) => driver.stats())
     const isAlone = total - count === endedRetriesTotal
     const waits = isAlone ? open.filter(waitsForRetry).map(seenOf) : page

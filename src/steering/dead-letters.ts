@@ -1,5 +1,6 @@
 /**
- * Chooses and groups the dead letters of a queue, and later requeues or purges exactly these. `retries.ts` is the twin for retries.
+ * Selects and groups the dead letters of a queue, and then requeues or purges exactly that selection. `millrace dead`
+ * uses both phases, and the dashboard uses the grouping. `retries.ts` does the same for retries.
  */
 import type { StoredDeadLetter } from '../contract/driver/driver.ts'
 import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.ts'
@@ -10,23 +11,26 @@ import { Selection } from './selection.ts'
 
 interface Reading {
   readonly grouping: Grouping
-  /** Remembers each chosen letter, for `changeChosenLetters`. */
+  /** Set this to record each selected dead letter, which `changeChosenLetters` requires. */
   readonly willChange?: boolean
   /** Whether the sample of a group needs its payload. */
   readonly withPayloads?: boolean
-  /** Gets each letter that was read, chosen or not. */
+  /** Called for each dead letter that is read, whether or not it is selected. */
   onRead?(letter: StoredDeadLetter): void
 }
 
 export interface ChosenLetters {
   readonly choice: Choice
   readonly groups: ErrorGroups<StoredDeadLetter>
-  /** The letters of other groups, whose errors contain the text of the chosen one. */
+  /** The number of unselected dead letters whose error contains the text of the selected group. */
   readonly leftOut: number
   readonly selection: Selection | undefined
 }
 
-/** Reads until the end, or the bound of the scan. The queue has `count` dead letters. */
+/**
+ * Reads and groups the matching dead letters, until the list ends or the scan reaches its limit. `count` is the queue's
+ * total number of dead letters.
+ */
 export async function chooseLetters(
   scan: Scan,
   count: number,
@@ -48,7 +52,10 @@ export async function chooseLetters(
   return { choice, groups, leftOut, selection }
 }
 
-/** Resolves to the number of the changed letters, also if an `error` has ended the work. */
+/**
+ * Requeues or purges the selected dead letters. Resolves to how many it changed, together with the `error` if one
+ * stopped it early.
+ */
 export async function changeChosenLetters(
   { open }: Scan,
   { choice, selection }: ChosenLetters,

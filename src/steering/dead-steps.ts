@@ -1,5 +1,6 @@
 /**
- * Counts, requeues or purges dead letters in bounded steps, for a client that keeps the position between them.
+ * Counts, requeues or purges dead letters in bounded batches ("steps"), one per HTTP request. The client passes the
+ * position from one step to the next, so the server keeps no state.
  */
 import type { Page, Paged } from '../contract/driver/driver.ts'
 import { type ErrorFilter, fitsError } from '../diagnosis/matching.ts'
@@ -8,27 +9,27 @@ import type { Scan } from './scan.ts'
 
 export interface LetterSelection extends ErrorFilter {
   readonly ids?: readonly string[] | undefined
-  /** A letter that has died later stays. */
+  /** Selects only messages that were dead-lettered at or before this time. */
   readonly diedUntil?: number | undefined
-  /** The most letters that one step takes. */
+  /** The maximum number of dead letters that one step processes. */
   readonly limit?: number | undefined
 }
 
 interface Step {
   readonly count: number
   readonly lastDeadAt: number | undefined
-  /** Absent after the last step. */
+  /** The position at which the next step continues. Absent after the last step. */
   readonly next: ScanPosition | undefined
 }
 
-/** An id that names no dead letter has no `deadAt`. */
+/** A message that may be selected. `deadAt` is absent if the requested id is not a dead letter. */
 interface Candidate {
   readonly id: string
   readonly reason?: string
   readonly deadAt?: number
 }
 
-/** Without a verb it only counts. `from` is the `next` of the step before. */
+/** Performs one step. Without a `verb`, it only counts. `from` is the `next` position of the previous step. */
 export async function stepThroughDead(
   scan: Scan,
   selection: LetterSelection,
@@ -46,14 +47,18 @@ export async function stepThroughDead(
   try {
     await letterScan.run(limit, () => scan.isSpent)
   } catch (error) {
-    // The client must learn of the letters that have changed. Its next step meets the error again.
+    // If some dead letters were already changed, return that count instead of the error. The client's next step will
+    // hit the error again.
     if (letterScan.count === 0 || scan.signal?.aborted) throw error
   }
   const { count, lastDeadAt, position } = letterScan
   return { count, lastDeadAt, next: position.unread > 0 ? position : undefined }
 }
 
-/** A page ends with an id that names no dead letter. So a scan that stops within a page has passed only letters that it has changed. */
+/**
+ * Looks up dead letters by id, as one page. The page ends at the first id that is not a dead letter, so that a scan
+ * which stops inside a page has passed only dead letters that it changed.
+ */
 async function readByIds(scan: Scan, ids: readonly string[]): Promise<Paged<Candidate>> {
   const items: Candidate[] = []
   for (const id of ids) {

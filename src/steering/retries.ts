@@ -1,5 +1,6 @@
 /**
- * Chooses and groups the retries of a queue, and later runs or gives up exactly these. `dead-letters.ts` is the twin for dead letters.
+ * Selects and groups the messages that wait for a retry, and then runs or dead-letters exactly that selection.
+ * `millrace retries` and the dashboard share it. `dead-letters.ts` does the same for dead letters.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import type { RetryEnd, SeenRetry } from '../contract/driver/waiting-retries.ts'
@@ -15,30 +16,30 @@ export type RetryChoice = Omit<Choice, 'id'>
 const MAX_CLAIMS_READ = 1_000
 
 interface Reading {
-  /** `next` of the step before. */
+  /** The cursor at which to continue: the `next` of the previous call. */
   readonly after?: string | undefined
-  /** The most retries to choose. */
+  /** The maximum number of retries to select. */
   readonly limit?: number
   readonly grouping?: Grouping
 }
 
 export interface ChosenRetries {
   readonly retries: readonly SeenRetry[]
-  /** Empty without a `grouping`. */
+  /** The selected retries by error. Empty unless a `grouping` was passed. */
   readonly groups: ErrorGroups<StoredRetry>
-  /** How many retries do not fit the choice. */
+  /** How many retries do not match the filter. */
   readonly others: number
-  /** How many of those have an error that contains the text of the chosen group. */
+  /** How many of the `others` have an error that contains the text of the selected group. */
   readonly leftOut: number
-  /** Absent if the listing has come to its end. */
+  /** The cursor for the next call. Absent at the end of the listing. */
   readonly next: string | undefined
 }
 
-/** Reads until the end, the limit, or the bound of the scan. */
+/** Reads the matching retries, until the listing ends, `limit` is reached, or the scan reaches its own limit. */
 export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Reading): Promise<ChosenRetries> {
   const { limit = Number.POSITIVE_INFINITY, grouping } = reading
   const groups = new ErrorGroups<StoredRetry>(grouping ?? { maxGroups: 0 })
-  // A retry that becomes due or fails again during the listing comes a second time.
+  // Deduplicate by id, because a retry that becomes due or fails again during the listing is listed twice.
   const [chosen, others] = [new Map<string, SeenRetry>(), new Map<string, boolean>()]
   const offer = (retry: StoredRetry): void => {
     const { id, dueAt } = retry
@@ -59,7 +60,10 @@ export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Re
   return { retries: [...chosen.values()], groups, others: others.size, leftOut, next }
 }
 
-/** Counts the chosen messages that are in a later attempt now. No listing of retries has them, but each may fail again. */
+/**
+ * Counts the matching messages that are being retried right now. A listing of retries omits them, although each may
+ * fail again.
+ */
 export async function countRunning(scan: Scan, choice: RetryChoice): Promise<number> {
   const { items } = await scan.open.request((driver) =>
     driver.list('claimed', { limit: MAX_CLAIMS_READ, withoutPayloads: true }),
@@ -69,11 +73,17 @@ export async function countRunning(scan: Scan, choice: RetryChoice): Promise<num
 
 interface ConfirmedRetries extends Pick<ChosenRetries, 'retries'> {
   readonly choice: RetryChoice
-  /** That of the queue's counts before the listing. It tells whether a colleague has acted since. */
+  /**
+   * The queue's `endedRetriesTotal` counter from before the listing. It reveals whether another operator has changed
+   * retries since.
+   */
   readonly endedRetriesTotal: number | undefined
 }
 
-/** Resolves to how many messages it has changed, and to how many older dead letters `maxDead` has deleted for them. */
+/**
+ * Makes the selected retries ready or dead. Resolves to how many messages it changed, and how many older dead letters
+ * `maxDead` deleted as a result.
+ */
 export async function endChosenRetries(
   scan: Scan,
   { choice, ...confirmed }: ConfirmedRetries,

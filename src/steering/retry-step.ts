@@ -1,8 +1,9 @@
 /**
- * Runs the open work of a run again now. The command and the dashboard share it.
+ * Retries the open steps of a running workflow run immediately, by making their messages ready and ending their waits.
+ * The CLI and the dashboard share it.
  *
- * A step that has ended cannot run again, because the function of the run has gone on with its result. `retry-runs.ts`
- * retries a run that has failed.
+ * A step that has ended cannot be retried here, because the workflow's function has already used its result.
+ * `retry-runs.ts` retries failed runs.
  */
 import type { Backend, ExpectedState, NewMessage } from '../contract/driver/driver.ts'
 import { WORKFLOW } from '../contract/reserved/names.ts'
@@ -41,24 +42,27 @@ export interface StepRetry {
 }
 
 export interface StepRetryOptions {
-  /** Default: all open steps. */
+  /** The name of the step to retry. Default: all open steps. */
   readonly step?: string | undefined
-  /** The state in which the user has seen the oldest open message, or the wait of the closure. */
+  /**
+   * A precondition: the state in which the user saw the step's oldest open message, or the wait of its `run.do`
+   * callback.
+   */
   readonly expect?: ExpectedState | undefined
-  /** Decides whether to take this many messages from their handlers. Default: take them. */
+  /** Asked before `count` messages are taken away from running handlers. Default: they are taken. */
   readonly mayTake?: (count: number) => boolean | Promise<boolean>
 }
 
-/** The open work of a run and of its child runs, as one read has found it. */
+/** The open work of a run and of its child runs, as collected by `findWork`. */
 interface Work {
   /** How many messages and child runs were read. */
   read: number
-  /** The runs that have not begun. */
+  /** The number of runs that have not started yet. */
   unbegun: number
   closures: number
-  /** The oldest first. A message without `seen` is ready, or has just ended. */
+  /** The open messages, oldest first. A message without `seen` is ready, or has just ended. */
   readonly messages: { readonly queue: Queue; readonly id: string; readonly seen: ExpectedState | undefined }[]
-  /** The messages that replay a blocked run, or end the wait of a closure. */
+  /** The messages to store in order to replay a blocked run, or to end the wait of a `run.do` callback. */
   readonly wakes: { readonly workflow: string; readonly messages: readonly NewMessage[] }[]
   readonly queues: Map<string, Queue>
 }
@@ -66,13 +70,14 @@ interface Work {
 interface Tally {
   readonly retried: number
   readonly woken: number
-  /** The messages that stay with their handlers. */
+  /** The number of messages that were left with their running handlers. */
   readonly running: number
 }
 
 /**
- * Retries the open messages of a step as `queue.retry()` does, also those of its child runs. A blocked run gets its next replay
- * now, and a closure that waits out an outage or a `RetryAfter` its next call. Work that changes during the call is left alone.
+ * Retries the open messages of a step as `queue.retry()` does, including those of its child runs. A blocked run is
+ * replayed now, and a `run.do` callback that waits for an outage or a `RetryAfter` is called now. Work that changes
+ * state during this call is skipped.
  */
 export async function retryStep(
   backend: Backend,
@@ -114,7 +119,10 @@ export async function retryStep(
   }
 }
 
-/** Resolves to `undefined` if the work differs from `expect`. The oldest message decides that in the store, so only one caller continues. */
+/**
+ * Retries the collected work, or resolves to `undefined` if it no longer matches `expect`. The store checks `expect`
+ * while it retries the oldest message, so only one of several concurrent callers continues.
+ */
 async function retryWork(
   backend: Backend,
   { messages, wakes }: Work,
@@ -159,7 +167,10 @@ function describeTally(
     : ['ready', 'is ready, and waits for a worker.']
 }
 
-/** A record of an earlier release also has the steps that are over. */
+/**
+ * Returns the open steps of a run, or only the step named `only`. Records of an earlier release also contain finished
+ * steps, which are filtered out.
+ */
 function stepsAtWork({ steps }: RunRecord, only: string | undefined): Step[] {
   return steps.filter((step) => !isOver(step) && step.stopped === undefined && (only ?? step.name) === step.name)
 }

@@ -1,6 +1,7 @@
 /**
- * Chooses and groups the letters that `deadLetter({ to })` has moved from their home to a holder, and purges them. `queue/send-back.ts`
- * takes them home.
+ * Selects, groups and purges the dead letters that `deadLetter({ to })` has routed from their original queue (the
+ * "home") to another queue (the "holder"). The CLI and the dashboard share it. `queue/send-back.ts` sends such dead
+ * letters back.
  */
 
 import type { DeadLetter } from '../contract/api/queue.ts'
@@ -23,10 +24,10 @@ import { type Position, startOf, Walk } from './walk.ts'
 
 type Filter = (letter: DeadLetter<unknown>) => boolean
 
-/** Where a series of steps goes on, and when it has begun. */
+/** The cursor of a multi-request operation: where the next request continues, and when the first began. */
 export type RoutedPosition = readonly [Position, beganAt: number]
 
-/** The work of one step on the letters of `home` in `holder`. */
+/** What one request does with the routed dead letters that it finds in the queue `holder`. */
 export interface RoutedJob {
   readonly verb: 'count' | 'requeue' | 'purge'
   readonly holder: OpenQueue<unknown>
@@ -37,19 +38,22 @@ export interface RoutedJob {
 interface Request {
   readonly home: string
   readonly selection: LetterSelection
-  /** The result of the step before. */
+  /** The position that the previous request returned. */
   readonly from: RoutedPosition | undefined
   readonly signal: AbortSignal
   readonly hidePayloads: boolean
 }
 
-/** Adds a message of the scanned queue to its group, if it is a routed letter with such an error. */
+/** Adds a message of the scanned queue to `groups`, if it is a routed dead letter whose error matches `filter`. */
 export function offerRouted(groups: RoutedGroups<Stored>, { open }: Scan, stored: Stored, filter: ErrorFilter): void {
   const origin = originIn(open.name, stored)
   if (origin && fitsError(origin.reason, filter)) groups.add(origin, stored.enqueuedAt, stored)
 }
 
-/** Groups the routed letters that are no dead letters of their holder. `chooseLetters` reads those that are. */
+/**
+ * Groups the routed dead letters that are ready, delayed or claimed in the scanned queue. `chooseLetters` reads those
+ * that have failed there too.
+ */
 export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, filter: ErrorFilter): Promise<void> {
   const stats = await scan.stats()
   for (const state of ['claimed', 'delayed', 'ready'] as const) {
@@ -58,7 +62,10 @@ export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, 
   }
 }
 
-/** Groups the letters of one home, wherever they stand. Those of other homes do not count against the bounds of the scan. */
+/**
+ * Groups the routed dead letters that failed in the queue `home`, in any state. Other messages do not count towards the
+ * scan's limits on messages and bytes.
+ */
 export async function groupLettersOf(
   home: string,
   groups: RoutedGroups<Stored>,
@@ -72,7 +79,10 @@ export async function groupLettersOf(
     }
 }
 
-/** Groups the chosen letters whose home or whose holder is the queue `name`, in all holders. Either id of a letter chooses it, and only then does `show` get its payload. */
+/**
+ * Groups the matching routed dead letters that failed in the queue `name` or are stored in it, by the queue that holds
+ * them. `choice.id` matches the original id or the current id. `show` gets payloads only if `choice.id` is set.
+ */
 export async function groupByHolder<Sample>(
   backend: Backend,
   name: string,
@@ -89,7 +99,10 @@ export async function groupByHolder<Sample>(
   return holders
 }
 
-/** Counts the chosen letters, and returns a filter that leaves out later ones. */
+/**
+ * Counts the matching routed dead letters. Also returns a filter that selects them, but not dead letters that arrive
+ * later.
+ */
 export async function chooseRouted(
   home: Queue,
   from: Queue,
@@ -107,15 +120,20 @@ export async function chooseRouted(
   return { chosen, others, filter: (letter) => letter.deadAt <= newestAt && fitsChoice(letter, choice) }
 }
 
-/** Gives the job the next selected letters. Resolves to where the next step goes on, or to `undefined` after the last. */
+/**
+ * Passes the next batch of selected dead letters to the job. Resolves to the position for the next request, or to
+ * `undefined` when done.
+ */
 export async function stepThroughRouted(
   { verb, holder, take, hasChanged }: RoutedJob,
   { home, selection, from, signal, hidePayloads }: Request,
 ): Promise<RoutedPosition | undefined> {
   const { ids, limit = Number.POSITIVE_INFINITY } = selection
-  // A store in memory stamps its messages by the queue's clock, and the other stores by the wall clock.
+  // Take the later of both clocks, because the memory store timestamps messages by the queue's clock, and other stores
+  // by the wall clock.
   const now = Math.max(holder.clock.now(), Date.now())
-  // A letter that fails again comes back later, so a series that ends at its own start cannot go on for ever.
+  // A requeued message can fail and be routed here again. Ignoring arrivals after the first request guarantees that the
+  // operation ends.
   const [start, beganAt] = from ?? [startOf(LETTER_STATES), now]
   const { diedUntil = verb === 'count' || ids ? Number.POSITIVE_INFINITY : beganAt } = selection
   const isSelected = ({ id, origin, enqueuedAt }: RoutedLetter): boolean =>
@@ -127,24 +145,31 @@ export async function stepThroughRouted(
 
   const named = ids?.length === 1 && (await holder.request((driver) => driver.inspect(ids[0] as string)))
   if (named && fits(named)) return void (await take(lettersOf([named])))
-  // This scan hides nothing, because the letters must return with their true headers.
+  // Scan without `hidePayloads`, because dead letters must be sent back with their unredacted headers.
   const walk = new Walk(new Scan(holder, signal), { limit, fits, take: (all) => take(lettersOf(all)) }, start)
   try {
     await walk.run()
   } catch (failure) {
-    // The client must learn of the letters that have moved. Its next step meets the error again.
+    // If some dead letters were already changed, report that progress instead of the error. The client's next request
+    // will hit the error again.
     if (!hasChanged() || signal.aborted) throw failure
   }
   return walk.isDone ? undefined : [walk.position, beganAt]
 }
 
-/** Makes a removed home again, with the codec of its letters' holder. A group is left out, because it would subscribe to its topic. */
+/**
+ * Recreates a removed queue with the given codec, so that its dead letters can be sent back. A topic's group is not
+ * recreated, because that would subscribe it to the topic.
+ */
 export async function remakeHome(backend: Backend, home: string, codec: string): Promise<void> {
   if (isReserved(home) || (await exists(backend, home))) return
   await onDriver(backend, home, (driver) => driver.settings({ codec }))
 }
 
-/** Counts the chosen letters of `home`. `purge` then deletes exactly these, and resolves to how many it has reached. */
+/**
+ * Counts the matching routed dead letters of `home`. The returned `purge` deletes exactly those, and resolves to how
+ * many it deleted.
+ */
 export async function chooseForPurge(
   home: string,
   holder: OpenQueue<unknown>,
@@ -164,7 +189,10 @@ export async function chooseForPurge(
   return { chosen: pages.flat().length, purge }
 }
 
-/** Leaves a row, as the count does, and a letter on which a handler works. */
+/**
+ * Deletes one routed dead letter. Resolves to `false` without deleting if a handler has claimed it, or if it is a row
+ * that a split set aside.
+ */
 export async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Promise<boolean> {
   const { id, origin } = letter
   if (origin.part !== undefined || letter.state === 'claimed') return false

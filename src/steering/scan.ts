@@ -1,5 +1,7 @@
 /**
- * Reads listings for one request or one command, and bounds that work. A queue may hold a million messages, or thousands of a megabyte each.
+ * Reads message listings with a budget for the number of messages, bytes and time. The dashboard's routes use it,
+ * because a queue may hold a million messages, or thousands of a megabyte each. The CLI uses `WholeScan`, which has no
+ * budget.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type {
@@ -24,17 +26,25 @@ import type { Queue } from '../queue.ts'
 const MAX_SCANNED_MESSAGES = 10_000
 /** The total size of the payloads that one search, grouping or listing reads. @limit The dashboard */
 const MAX_SCANNED_BYTES = 64 * 1_048_576
-/** The duration of one search, grouping or listing. @limit The dashboard */
+/** The maximum duration of one search, grouping or listing. @limit The dashboard */
 const MAX_SCAN_MS = 2_000
-/** The same, while it passes over messages that no index can leave out: beside retries on etcd, or beside routed letters. @limit The dashboard */
+/**
+ * The maximum duration of a search, grouping or listing that must skip messages which no index can exclude: when it
+ * looks for retries on etcd, or for routed dead letters. @limit The dashboard
+ */
 const MAX_PASSING_MS = 30_000
-/** A scan that cannot read all dead letters also reads this many of the newest. They show the trouble of the moment. */
+/**
+ * A scan that cannot read all dead letters also reads this many of the newest, because those show the current problem.
+ */
 const NEWEST_LETTERS = 100
 
 export type MessageState = 'ready' | 'delayed' | 'claimed' | 'dead' | 'finished'
 export type Stored = StoredMessage | StoredDeadLetter | StoredFinished
 
-/** Only the history has an index of keys. */
+/**
+ * The options for reading one page. `key` works only for finished messages, because only the history has an index of
+ * keys.
+ */
 type Wanted = { readonly [Field in 'after' | 'limit' | 'key']?: HistoryPage[Field] | undefined } & Pick<
   Page,
   'withoutPayloads'
@@ -44,11 +54,14 @@ export class Scan {
   readonly open: OpenQueue<unknown>
   readonly signal: AbortSignal | undefined
   readonly hidePayloads: boolean
-  /** How many messages it has read. */
+  /** How many messages this scan has read. */
   messages = 0
   #bytes = 0
   #largestPayload: number | undefined
-  /** The time counts from the first page. Otherwise a scan that has waited for the store's return would end there. */
+  /**
+   * When the first page arrived. The time budget starts only then, so that waiting for an unavailable store does not
+   * use it up.
+   */
   #beganAt = Number.POSITIVE_INFINITY
   #maxMs = MAX_SCAN_MS
 
@@ -70,16 +83,17 @@ export class Scan {
     return this.open.request((driver) => driver.stats())
   }
 
-  /** Counts messages that were read. Rejects if the request has aborted. */
+  /** Charges a page of messages to the budget. Rejects if the request has been aborted. */
   async spend(page: readonly { readonly bytes?: Uint8Array }[]): Promise<void> {
     this.#beganAt = Math.min(this.#beganAt, performance.now())
     this.messages += page.length
     for (const { bytes } of page) this.#bytes += bytes?.byteLength ?? 0
-    // The memory backend answers without a tick of the event loop. Other requests, and the abort of this one, need a tick.
+    // The memory backend never yields to the event loop. Yield here, so that other requests can run and an abort is
+    // noticed.
     await yieldToEventLoop(undefined, { signal: this.signal })
   }
 
-  /** Takes back the cost of a message that the caller neither wants nor keeps. */
+  /** Refunds the cost of a message that the caller skips, and extends the time limit to `MAX_PASSING_MS`. */
   passOver({ bytes }: Stored): void {
     this.messages -= 1
     this.#bytes -= bytes.byteLength
@@ -109,7 +123,10 @@ export class Scan {
     return { ...paged, items: this.#shown(paged.items) } as Paged<S>
   }
 
-  /** Yields the messages of one state until the scan is spent. The queue has `count` of them. */
+  /**
+   * Yields the messages of one state until the budget is used up. `count` is the queue's total for that state. A
+   * cut-off scan of dead letters also yields the newest.
+   */
   async *messagesIn<S extends Stored>(
     state: MessageState,
     count: number,
@@ -127,14 +144,16 @@ export class Scan {
     if (state === 'dead') yield* (await this.newestDeadLetters(unread)) as S[]
   }
 
-  /** Reads the waiting, claimed or dead message with this id, which may be any text of a search. */
+  /** Looks up a waiting, claimed or dead message by id. `id` may be arbitrary search text. */
   async find(id = ''): Promise<InspectedMessage[]> {
     if (id === '' || Buffer.byteLength(id) > MAX_NAME_BYTES) return []
     const found = await this.open.request((driver) => driver.inspect(id))
     return found ? [this.hidePayloads ? withoutQuotes(found) : found] : []
   }
 
-  /** Adds its payload to a message that was read without it, unless the message has gone since. */
+  /**
+   * Loads the payload of a message that was listed without it. Returns the message unchanged if it no longer exists.
+   */
   async withPayload(stored: Stored): Promise<Stored> {
     const found = await this.open.request((driver) => driver.inspect(stored.id, { isBrief: true }), {
       signal: this.signal,
@@ -142,31 +161,37 @@ export class Scan {
     return found ? { ...stored, bytes: found.bytes } : stored
   }
 
-  /** Reads the last few of the `unread` dead letters, in the order of their deaths. */
+  /** Reads the newest dead letters, at most `unread` of them, in the order in which they failed. */
   async newestDeadLetters(unread: number): Promise<Stored[]> {
     const limit = Math.min(unread, NEWEST_LETTERS, this.#pageSize)
     if (limit <= 0) return []
     return this.#shown(await this.open.request((driver) => driver.lastDeadLetters(limit))).toReversed()
   }
 
-  /** An error as the client sees it. */
+  /** Returns an error as the client may see it. With `hidePayloads`, quoted values are removed. */
   errorOf(error: string): string {
     return this.hidePayloads ? withoutQuotes(error) : error
   }
 
-  /** Filters and groups must see errors as the client does. Otherwise it could guess a hidden payload letter by letter. */
+  /**
+   * Redacts errors before any filter or grouping sees them. Otherwise a client could guess a hidden payload character
+   * by character.
+   */
   #shown(items: readonly Stored[]): readonly Stored[] {
     return this.hidePayloads ? withoutQuotes(items) : items
   }
 
-  /** etcd fetches all payloads of a page, however large they are. So only small payloads get long pages. */
+  /**
+   * The page size, based on the largest payload so far. etcd fetches all payloads of a page, so large payloads need
+   * short pages.
+   */
   get #pageSize(): number {
     const largest = this.#largestPayload
     return Math.min(PAGE_SIZE, largest === undefined ? safePageSize(this.open) : Math.ceil(PAGE_BYTES / largest))
   }
 }
 
-/** A scan without bounds, for a person who can wait, and press Ctrl-C. */
+/** A scan without a budget, for the CLI, whose user can wait or press Ctrl-C. */
 export class WholeScan extends Scan {
   constructor(queue: Queue) {
     super(openQueueOf(queue) as OpenQueue<unknown>, undefined)

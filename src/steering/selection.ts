@@ -1,8 +1,10 @@
 /**
- * Remembers which dead letters the user has seen, so that a verb acts on no other.
+ * Records which dead letters the user saw in a listing, so that a later requeue or purge affects only those.
+ * `dead-letters.ts` uses it.
  *
- * A time cannot tell them from later ones, because the clocks of etcd's clients differ. Nor can an id, because a requeued
- * letter may die again. So this keeps a digest of each death: the last megabyte in memory, and the rest in a file.
+ * A timestamp cannot identify them, because the clocks of etcd's clients differ. Nor can an id, because a requeued
+ * message may be dead-lettered again. So this stores a hash of each dead letter: up to a megabyte in memory, and the
+ * rest in a temporary file.
  */
 import { hash, randomUUID } from 'node:crypto'
 import { openSync, readSync, unlinkSync, writeFileSync } from 'node:fs'
@@ -17,7 +19,10 @@ type Death = Pick<DeadLetter<unknown>, 'id' | 'enqueuedAt' | 'deadAt' | 'deliver
 export class Selection {
   readonly #block: Buffer
   #length = 0
-  /** The full blocks. The file has no name, so it goes with the process. */
+  /**
+   * The descriptor of the temporary file that holds full blocks of hashes. The file is unlinked, so it disappears when
+   * the process exits.
+   */
   #file: number | undefined
 
   constructor(lettersInMemory = 65_536) {
@@ -34,8 +39,9 @@ export class Selection {
   }
 
   /**
-   * Tests the letters of a second listing. A queue lists its dead letters in the order of their deaths. So the selected ones
-   * come in the same order as before, with gaps, and all new ones come last.
+   * Returns a predicate that recognises the recorded dead letters in a second listing. Call it in listing order. It
+   * relies on dead letters being listed in the order in which they failed: recorded ones keep their order, possibly
+   * with gaps, and new ones come last.
    */
   filter(): (letter: Death) => boolean {
     const digests = this.#digests()

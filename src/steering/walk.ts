@@ -1,5 +1,6 @@
 /**
- * Walks through the messages of several states, and picks those that fit. A later request goes on from the position.
+ * Iterates over the messages of several states, and passes the matching ones to a callback. Its position can be
+ * returned to an HTTP client as a cursor. The dashboard's search and the operations on routed dead letters use it.
  */
 import type { MessageState, Scan, Stored } from './scan.ts'
 
@@ -12,11 +13,11 @@ export interface Position {
 }
 
 interface Plan {
-  /** The most messages that the walk picks. */
+  /** The maximum number of matching messages to collect. */
   readonly limit: number
   readonly key?: string | undefined
   fits(stored: Stored): boolean
-  /** Gets the picked messages of each page. If this rejects, the position stays before that page. */
+  /** Receives the matching messages of each page. If it rejects, the position stays before that page. */
   take(picked: readonly Stored[]): unknown
 }
 
@@ -40,13 +41,19 @@ export class Walk {
     return this.position.states.length === 0
   }
 
-  /** Reads at least one page, and goes on until the limit is reached or the scan is spent. */
+  /**
+   * Reads at least one page, and continues until all states are read, `limit` is reached, or the scan's budget is used
+   * up.
+   */
   async run(): Promise<void> {
     do await this.#takePage()
     while (!this.isDone && this.#picked < this.plan.limit && !this.scan.isSpent)
   }
 
-  /** Takes one page. A driver has cursors only between pages, so this reads a page that is too full again, shorter. */
+  /**
+   * Processes one page. If the page has more matches than `limit` allows, it is read again with a smaller size, because
+   * a driver returns a cursor only for the end of a page.
+   */
   async #takePage(limit?: number): Promise<void> {
     const { states, after, searchedInState } = this.position
     const { items, next } = await this.scan.read(states[0] as MessageState, { after, key: this.plan.key, limit })

@@ -1,5 +1,6 @@
 /**
- * Shows the shared settings of a queue, or the limits of a workflow, and changes them for all its processes.
+ * The subcommand `configure`: shows or changes the shared settings of a queue, or the limits of a workflow. A change
+ * applies to all processes.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { TURNS } from '../../contract/reserved/names.ts'
@@ -11,7 +12,7 @@ import { type OutputOptions, print, table } from '../output.ts'
 import { type OpenedQueue, onMessageOrRun } from '../store.ts'
 import { exactOperand, milliseconds, wholeNumber } from '../values.ts'
 
-/** Commander cannot pass `null` on. */
+/** The value that removes a limit. It stands in for `null`, which commander cannot pass through as an option value. */
 export const NONE = 'none'
 const LASTS = 'This change survives restarts, until a deploy changes the same setting in the code.'
 
@@ -84,12 +85,12 @@ function rate(text: string): ConfigureOptions['rate'] {
   return { limit: Number(starts), perMs: milliseconds(/^\d/.test(span) ? span : `1${span}`) }
 }
 
-/** A queue or a workflow. */
+/** The queue or workflow whose settings are shown or changed. */
 interface Target {
   readonly name: Readonly<Record<string, string>>
   read(): Promise<object>
   change(changes: Group): Promise<void>
-  /** Says what the changes would delete, if anything. */
+  /** Describes the data that the changes would delete, if any, for the confirmation prompt. */
   lossBy?(changes: Group): Promise<string | undefined>
 }
 
@@ -193,7 +194,7 @@ function merged(json: Group, flags: Group): Group {
   return { ...json, ...Object.fromEntries(fields) }
 }
 
-/** `['limits.maxLength', 'none']`, … */
+/** Flattens nested settings into table rows, such as `['limits.maxLength', 'none']`. */
 function fieldsOf(group: object, prefix = ''): [string, string][] {
   return Object.entries(group).flatMap(([name, value]) =>
     isGroup(value) ? fieldsOf(value, `${prefix}${name}.`) : [[prefix + name, String(value ?? NONE)]],

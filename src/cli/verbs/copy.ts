@@ -1,3 +1,8 @@
+/**
+ * The subcommand `copy`: copies a stopped service's store to another store with `copyStore`, and reports what was not
+ * copied.
+ */
+
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import { type CopyReport, copyStore } from '../../copy/copy.ts'

@@ -1,3 +1,5 @@
+/** The subcommand `delete`: after confirmation, requests the deletion of a workflow run that has ended. */
+
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import { onWorkflow } from '../../diagnosis/open.ts'
@@ -36,7 +38,7 @@ async function deleteRun(
   const status = await workflow.status(id)
   const undos = status?.undoFailed.length ? ', whose failed undos can then never run' : ''
   if (status?.end && !(await mayGoOn(`delete the ${status.state} run ${shellWord(id)}${undos}`, options))) return
-  // The run may have been retried or replaced while the question was open.
+  // Check again, because the run may have been retried or replaced while the confirmation prompt was open.
   const isSame = status?.end && (await workflow.status(id))?.endedAt === status.endedAt
   const state = isSame ? await workflow.delete(id) : status?.end ? 'changed' : status ? 'open' : 'unknown'
   print({ id, state }, options, () => `Run ${shellWord(id)} ${DELETED[state]}`)

@@ -1,8 +1,9 @@
 /**
- * Stores JSON Lines in their order, one batch at a time.
+ * Enqueues JSON Lines in order, one batch at a time, for `millrace enqueue`.
  *
- * A batch is stored whole or not at all, so wherever the import stops, all lines before one number are stored and no other.
- * Only an outage leaves a batch in doubt. Each line has an id of its own, so a second import skips what the first has stored.
+ * Each batch is atomic, so a stopped import has stored exactly the lines before one line number. Only a store outage
+ * leaves a batch in doubt. Each line has its own message id, so a second import with the same ids skips the lines that
+ * are already stored.
  */
 import { randomUUID } from 'node:crypto'
 import { addAbortSignal, type Readable } from 'node:stream'
@@ -15,9 +16,9 @@ import { CLEAR_LINE, type OutputOptions, print } from '../output.ts'
 import { fail, type OpenedQueue } from '../store.ts'
 import { type Json, parseJson } from '../values.ts'
 
-/** A larger batch is no faster, and keeps the workers of the store waiting. */
+/** The maximum number of lines per batch. A larger batch is no faster, and makes the store's workers wait. */
 const MAX_BATCH = 1_000
-/** A line may have so many blanks around its payload. */
+/** How many bytes a line may exceed `maxPayloadBytes` by, to allow for whitespace. */
 const SLACK_BYTES = 1_024
 const PROGRESS_MS = { terminal: 100, log: 2_000 }
 
@@ -30,7 +31,10 @@ const LINE_MISTAKES: readonly Mistake[] = [
 ]
 
 export interface ImportOptions extends OutputOptions {
-  /** The input is one array, and its items count as lines. `false` allows an input whose only line is an array. */
+  /**
+   * `true` if the input is one JSON array whose items count as lines. `false` enqueues a single line with an array as
+   * one message.
+   */
   readonly array?: boolean
   readonly id?: string
   readonly idField?: string
@@ -45,7 +49,10 @@ interface Numbered {
   readonly entry: Entry<Encoded>
 }
 
-/** Prints how many lines it has stored, also after an error or an abort, and then how to go on. */
+/**
+ * Enqueues the lines of `input`, and prints how many were stored. After an error or an abort, it also prints how to
+ * continue.
+ */
 export async function importLines(
   target: OpenedQueue,
   input: Readable,
@@ -71,10 +78,10 @@ class Import {
   readonly #idPrefix: string
   readonly #unit: 'line' | 'item'
   readonly #counts = { enqueued: 0, duplicates: 0 }
-  /** All lines before it are stored, blank or skipped. */
+  /** The first line that is not done yet. All earlier lines are stored, blank or skipped. */
   #nextLine: number
   #lastLine = 0
-  /** The last line of a batch that the store has not answered. */
+  /** The last line of a batch that may or may not be stored, because the store did not confirm it. */
   #doubtUntil: number | undefined
   #shownAt = performance.now()
 
@@ -87,7 +94,7 @@ class Import {
     this.#nextLine = options.fromLine ?? 1
   }
 
-  /** Rejects at the first bad line, after it has stored those before. */
+  /** Enqueues the lines in batches. At the first invalid line, it stores the lines before it, and then rejects. */
   async store(lines: readonly Line[]): Promise<void> {
     const size = Math.min(MAX_BATCH, this.#target.backend.features.maxBatch)
     const batch: Numbered[] = []
@@ -119,7 +126,8 @@ class Import {
       () => `Stored ${enqueued} in ${shellWord(queue)}.${others}`,
     )
     if (problem !== undefined) fail(problem + this.#wayOn())
-    // An import that stops behind its last line names the next one. So only a later line is a mistake.
+    // An import that stops after its last line suggests the following line number. So only a `--from-line` beyond that
+    // is an error.
     else if (this.#nextLine > this.#lastLine + 1)
       fail(`--from-line ${this.#nextLine} is past the end, because the last ${this.#unit} is ${this.#lastLine}`)
   }
@@ -141,7 +149,10 @@ class Import {
     return { ...envelope, id, payload, ...(keyField !== undefined && { key: fieldOf(value, keyField) }) }
   }
 
-  /** Halves a batch that the store refuses. That finds the line at fault, and a size that fits each limit. */
+  /**
+   * Enqueues a batch. If the store refuses it, both halves are sent separately, which finds the bad line or a batch
+   * size within the limits.
+   */
   async #send(batch: readonly Numbered[]): Promise<void> {
     const [first, last] = [batch[0], batch.at(-1)]
     if (!first || !last) return
@@ -171,7 +182,7 @@ class Import {
     return new Error(`${this.#unit} ${line}: ${message}`)
   }
 
-  /** Rewrites one line at a terminal. Writes few lines into a log. */
+  /** Shows progress on stderr: one updating line at a terminal, and otherwise a new line every two seconds. */
   #showProgress(): void {
     const { isTTY } = process.stderr
     if (performance.now() - this.#shownAt < PROGRESS_MS[isTTY ? 'terminal' : 'log']) return
@@ -194,7 +205,10 @@ function parseLine(text: string, mistakes: readonly Mistake[]): Json {
   }
 }
 
-/** `JSON.parse` has rounded a larger number, and two lines would get one id. */
+/**
+ * Reads a field to use as an id or a key. Unsafe integers are refused, because `JSON.parse` has rounded them, and two
+ * lines could get the same id.
+ */
 function fieldOf(payload: unknown, name: string): string {
   const value = (payload as Record<string, unknown> | null)?.[name]
   if (typeof value === 'string' || Number.isSafeInteger(value)) return String(value)

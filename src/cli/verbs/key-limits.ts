@@ -1,5 +1,6 @@
 /**
- * Lists the keys that have limits of their own, and shows or changes the limits of one key.
+ * The subcommand `key-limits`: lists the keys that override the per-key defaults, and shows or changes the limits of
+ * one key.
  */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
@@ -13,7 +14,7 @@ import { type Limit, limit, NONE } from './configure.ts'
 
 const HEAD = ['KEY', 'CONCURRENCY', 'RATE', 'RATE LIMITS']
 
-/** A queue or a workflow. */
+/** The queue or workflow whose key limits are shown or changed. */
 type Target = Pick<Queue, 'setKeyLimits' | 'keyLimits' | 'listKeyLimits'>
 
 type NamedLimit = readonly [name: string, limit: Limit]
@@ -70,7 +71,7 @@ async function run(target: Target, options: KeyLimitsOptions): Promise<void> {
   )
 }
 
-/** A limit that no flag names stays as it is. */
+/** Applies the flags to a key's current limits. A limit without a flag keeps its value. */
 function withChanges(old: KeyLimits, options: KeyLimitsOptions): KeyLimits {
   const { concurrency = old.concurrency ?? NONE, rate = old.rate?.limit ?? NONE, rateLimit = [] } = options
   const named = Object.entries({ ...old.rateLimits, ...Object.fromEntries(rateLimit) })

@@ -1,3 +1,7 @@
+/**
+ * The subcommand `purge`: after confirmation, deletes the messages of a queue or of one key, in the selected states.
+ */
+
 import { type Command, InvalidArgumentError } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import type { PurgeState, Queue } from '../../index.ts'
@@ -70,7 +74,7 @@ async function purgeKey(
   print({ queue: queue.name, key, states, purged }, options, () => `${purged} purged, of ${chosen}.${note}`)
 }
 
-/** No store counts the messages of one key in each state, so this reads those of all keys. */
+/** Counts the messages of one key in one state. It reads the messages of all keys, because no store has that count. */
 async function countKey(queue: Queue, key: string, state: PurgeState): Promise<number> {
   let count = 0
   for await (const message of state === 'dead' ? queue.deadLetters : queue.peek({ state }))

@@ -1,3 +1,5 @@
+/** The subcommand `remove`: after confirmation, deletes a queue or a workflow with its settings. */
+
 import type { Command } from 'commander'
 import { WORKFLOW } from '../../contract/reserved/names.ts'
 import { shellWord } from '../../contract/text/safe-text.ts'
@@ -25,7 +27,10 @@ export function addRemove(program: Command): void {
     )
 }
 
-/** A plain name never means a workflow. Otherwise a repeated command would remove the workflow after the queue of its name. */
+/**
+ * Removes a queue. A name without `@workflow/` never means a workflow here, because repeating the command would
+ * otherwise remove a workflow of the same name too.
+ */
 async function removeQueue(backend: Backend, name: string, options: RemoveOptions): Promise<void> {
   const { force = false } = options
   await checkQueue(backend, name, WORKFLOW_HINT)

@@ -1,3 +1,8 @@
+/**
+ * The subcommand `retries`: lists the messages that wait for a retry grouped by error, and runs them now or
+ * dead-letters them.
+ */
+
 import { type Command, Option } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'
 import type { Choice } from '../../diagnosis/matching.ts'
@@ -23,10 +28,10 @@ interface RetriesOptions extends OutputOptions, Omit<Choice, 'id'> {
 interface Found {
   readonly queue: string
   readonly count: number
-  /** `dueAt` is that of the group's next retry, and `id` names one of its messages. */
+  /** The error groups. `dueAt` is the time of each group's next retry, and `id` is one of its messages. */
   readonly groups: readonly { error: string; count: number; id: string; dueAt: number }[]
   readonly ungrouped?: number
-  /** How many errors of other groups contain the text of the chosen group. */
+  /** The number of retries in other groups whose error contains the text of `--error`. */
   readonly others?: number
 }
 
@@ -52,7 +57,7 @@ async function retries(opened: OpenedQueue, options: RetriesOptions): Promise<vo
   const action = options.run ? RUN : options.giveUp && GIVE_UP
   if (action && found.count === 0 && found.others) process.exitCode = 1
   if (!action || found.count === 0) return print(found, options, () => textOf(found, options))
-  // JSON output is one document, so it is printed once, with the result.
+  // With `--json`, skip this preview, because the output must be a single JSON document.
   if (!options.json) print(found, options, () => textOf(found, options))
   const loss = options.giveUp && describeLetterLoss(found.count, await readLetterLimit(scan.open))
   if (loss) process.stderr.write(`${loss}\n`)

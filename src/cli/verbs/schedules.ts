@@ -1,5 +1,6 @@
 /**
- * The schedules of a store: lists them, pauses and resumes one, and runs one now.
+ * The subcommands for schedules: `schedules` lists them, and `run-now`, `pause-schedule` and `resume-schedule` act on
+ * one.
  */
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'

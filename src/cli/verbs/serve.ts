@@ -1,9 +1,11 @@
+/** Declares the subcommand `serve` and its options. The server itself is in `../serve.ts`. */
+
 import { type Command, InvalidArgumentError } from 'commander'
 import { verb } from '../arguments.ts'
 import { onBackend } from '../store.ts'
 import { wholeNumber } from '../values.ts'
 
-/** MILL on the keys of a phone. */
+/** The default port. It spells MILL on a phone keypad. */
 const PORT = 6455
 
 export function addServe(program: Command): void {
@@ -17,7 +19,7 @@ export function addServe(program: Command): void {
     )
     .option('--allow-host <name>', 'a name of this server besides localhost; repeat it for more', addHost)
     .action(async (url, options) => {
-      // No other subcommand loads the server.
+      // Import the server lazily, so that other subcommands do not load it.
       const { serveStore } = await import('../serve.ts')
       await onBackend(url, (backend, signal) => serveStore(backend, options, signal), { isServer: true })
     })

@@ -1,5 +1,6 @@
 /**
- * The words for a routed letter, in its home and in its holder.
+ * The advice that `millrace why` and the dashboard show for a dead letter that `deadLetter({ to })` has routed to
+ * another queue. It covers both views: from the original queue, and from the queue that holds the dead letter.
  */
 import type { StoredMessage } from '../../contract/driver/driver.ts'
 import type { Advice } from '../../contract/monitoring/finding.ts'
@@ -11,17 +12,20 @@ const SEND_BACK = 'Fix the cause, then send the dead letter back.'
 const TRANSFORMED =
   "A schema or a codec has changed this payload. A new payload must be the schema's input, as the producer enqueues it."
 
-/** Returns one warning if a repair that copies the letter's payload would convert it twice. Otherwise none. */
+/**
+ * Returns a warning if a schema or a codec has transformed the dead letter's payload, because a repair that copies that
+ * payload would transform it twice.
+ */
 export function payloadWarnings(letter: Pick<StoredMessage, 'headers'>): string[] {
   return isTransformed(letter) ? [TRANSFORMED] : []
 }
 
-/** `orders as order-7`, or `files as part 3 of a.csv` */
+/** Formats where a dead letter failed: `orders as order-7`, or `files as part 3 of a.csv`. */
 export function placeOf({ queue, id, part }: Origin): string {
   return `${shellWord(queue)} as ${part === undefined ? '' : `part ${shellWord(part)} of `}${shellWord(id)}`
 }
 
-/** Advises on the message `id` of the holder `from`. */
+/** Advises on the routed dead letter `id`, which is stored in the queue `from`. */
 export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<Advice, 'notes'> {
   const reason = `has failed in ${placeOf(origin)}: ${origin.reason}`
   if (origin.part === undefined)
@@ -32,7 +36,7 @@ export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<A
   }
 }
 
-/** Advises on a message that has left its home for the holder `from`. */
+/** Advises on a message that failed, and was routed to the queue `from` as a dead letter. */
 export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, from: string, at: number): Advice {
   return {
     reason: `failed, and went to ${shellWord(from)} as a dead letter ${ago(at)}: ${reason}`,
@@ -41,7 +45,10 @@ export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, fr
   }
 }
 
-/** Advises on a letter that has left its holder. A purge and a send-back may both cancel the letter, so the store cannot say which it was. */
+/**
+ * Advises on a routed dead letter that has been removed. Purging it and sending it back can both be stored as a cancel,
+ * so the advice names both.
+ */
 export function adviseOnRemovedLetter(at: number): Advice {
   return {
     reason: `was a dead letter, and was purged or sent back ${ago(at)}.`,
@@ -50,7 +57,7 @@ export function adviseOnRemovedLetter(at: number): Advice {
   }
 }
 
-/** Advises on a message whose letter the holder `from` no longer has. */
+/** Advises on a message whose routed dead letter is no longer in the queue `from`. */
 export function adviseOnGoneLetter(reason: string, from: string, at: number): Advice {
   return {
     reason: `failed ${ago(at)}: ${reason}`,

@@ -1,5 +1,6 @@
 /**
- * Reads the routed letters that concern one queue, for the command. That reads each holder of the store in full.
+ * Finds the routed dead letters that left a queue or are stored in it, for CLI subcommands such as `dead` and `why`.
+ * This is expensive, because it reads every queue of the store that holds routed dead letters (a "holder") in full.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.ts'
@@ -11,10 +12,10 @@ import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbid
 
 export { asDeadLetter } from '../../queue/routed-letters.ts'
 
-/** `codec` is the name of the holder's codec. */
+/** A routed dead letter, with the name of the queue that holds it and the name of that queue's codec. */
 export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }
 
-/** Lists the letters whose home or whose holder is the queue `name`. */
+/** Lists the routed dead letters that failed in the queue `name`, or that are stored in it. */
 export async function* followLetters(
   backend: Backend,
   name: string,
@@ -36,7 +37,10 @@ export async function* followLetters(
   }
 }
 
-/** Finds the first of those letters that fits, and that is a whole message. `fits` gets a payload only if it `readsPayloads`. */
+/**
+ * Returns the first dead letter from `followLetters` that `fits` accepts, skipping rows that a split set aside. `fits`
+ * sees payloads only if `readsPayloads` is set.
+ */
 export async function findMoved(
   backend: Backend,
   name: string,
@@ -51,7 +55,10 @@ export async function findMoved(
   return undefined
 }
 
-/** Finds a whole message among the letters that `queue` holds, by either of its ids. Reads no other queue. */
+/**
+ * Finds a routed dead letter that is stored in `queue`, by its id there or its original id. It skips rows that a split
+ * set aside, and reads no other queue.
+ */
 export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter | undefined> {
   const holder = openQueueOf(queue) as OpenQueue<unknown>
   if (!(await unlessForbidden(holder.call(isHolder)))) return undefined
@@ -64,7 +71,7 @@ export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter |
   return undefined
 }
 
-/** Says whether the first messages of one of these states include a routed letter. */
+/** Whether there is a routed dead letter among the first messages of any of these states. */
 export async function beginsWithLetters(queue: Queue, states: readonly LetterState[]): Promise<boolean> {
   const holder = openQueueOf(queue) as OpenQueue<unknown>
   for (const state of states) if (await holder.call((driver) => beginsWithLetter(driver, state))) return true

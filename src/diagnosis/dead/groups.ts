@@ -1,5 +1,6 @@
 /**
- * Counts the routed letters of one holder by their home, and then by their errors. Rows have groups of their own.
+ * Groups the routed dead letters in one queue by the queue in which they failed (their "home"), and then by error. Rows
+ * that a split set aside are grouped separately. The CLI and the dashboard's `dead-groups` route use it.
  */
 import type { Origin } from '../../contract/reserved/origin.ts'
 import { ErrorGroups, type Grouping } from '../error-groups.ts'
@@ -14,7 +15,10 @@ export class RoutedGroups<Sample> {
   readonly grouping: Grouping
   readonly #homes = new Map<string, LettersOfHome<Sample>>()
 
-  /** Any producer can write headers, so `maxGroups` also bounds the homes. */
+  /**
+   * `maxGroups` also limits the number of source queues, because their names come from headers that any producer can
+   * write.
+   */
   constructor(grouping: Grouping) {
     this.grouping = grouping
   }
@@ -27,7 +31,7 @@ export class RoutedGroups<Sample> {
     this.#homes.get(key)?.letters.add(reason, deadAt, sample)
   }
 
-  /** The home with the most letters comes first. */
+  /** The groups of each source queue, sorted by their number of dead letters, largest first. */
   get homes(): LettersOfHome<Sample>[] {
     return [...this.#homes.values()].sort((one, other) => other.letters.count - one.letters.count)
   }

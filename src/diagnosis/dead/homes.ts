@@ -1,8 +1,9 @@
 /**
- * Shows that a queue fails although it keeps no dead letter, because `deadLetter({ to })` moves each away.
+ * Adds a `failing` finding to a queue that looks healthy because `deadLetter({ to })` moves its dead letters to another
+ * queue (a "holder").
  *
- * The CLI, the dashboard and its metrics read all queues of a store, so they know the holders. `diagnose()` reads only its own queue, and
- * leaves this finding out.
+ * Only the CLI, the dashboard and its metrics use this, because they read all queues of a store. `diagnose()` reads
+ * only its own queue, so it cannot report this finding.
  */
 import type { QueueStats } from '../../contract/driver/driver.ts'
 import type { Finding } from '../../contract/monitoring/finding.ts'
@@ -12,7 +13,7 @@ import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.ts'
 import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.ts'
 import type { Census } from './census.ts'
 
-/** The holders of one store. */
+/** The queues of one store that hold routed dead letters, with the count for each. */
 export class Holders {
   readonly #holders: readonly (readonly [name: string, census: Census])[]
 
@@ -31,7 +32,10 @@ export class Holders {
     return [...(this.#censusOf(holder)?.byHome.keys() ?? [])].filter((home) => home !== holder)
   }
 
-  /** The holders whose unread messages may be letters of this queue. A store counts a move as a failure and as a forward. */
+  /**
+   * Names the queues whose count is incomplete or outdated, and so may be missing dead letters of `queue`. The store
+   * counts routing as both a failure and a forward, so a queue that lacks either has routed nothing.
+   */
   unreadFor(queue: string, { failedTotal = 0, forwardedTotal }: QueueStats): string[] {
     const mayRoute = failedTotal > 0 && forwardedTotal > 0
     const isUnread = ([holder, { isWhole, isOutdated }]: readonly [string, Census]) =>
@@ -39,7 +43,7 @@ export class Holders {
     return this.#holders.filter(isUnread).map(([holder]) => holder)
   }
 
-  /** Adds a finding for each holder that has letters of `queue`, or may have some. */
+  /** Returns `findings` plus a finding for each queue that holds, or may hold, dead letters of `queue`. */
   withLetters(findings: readonly Finding[], queue: string, stats: QueueStats, now: number): Finding[] {
     const dying = this.heldFor(queue).map((letters) => dyingElsewhere(queue, letters, now))
     const gaps = this.unreadFor(queue, stats).flatMap((holder) => {

@@ -1,8 +1,10 @@
 /**
- * Counts the letters of one holder, and keeps that count true at the cost of a few short pages.
+ * Counts the routed dead letters in one queue incrementally, so that `census.ts` does not have to reread the whole
+ * queue at each poll.
  *
- * Messages leave a list at its front, and arrive at the end of their priority. So a recount reads only the pages there, and keeps the
- * others. Each such read ends at the first message of a kept page. If the lengths then add up, no message has left a kept page.
+ * Messages normally leave a list at its front, and arrive at the end of their priority. So a recount rereads only the
+ * pages at those positions, and reuses the cached counts of the others. Each read stops at the first message of a
+ * cached page. If the total then matches the queue's counters, no message has left a cached page.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { QueueStats } from '../../contract/driver/driver.ts'
@@ -10,7 +12,7 @@ import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
 import { LETTER_STATES, type LetterState, readHeaders } from './routed.ts'
 import { type Counted, LetterTally } from './seen.ts'
 
-/** The first and the last page are so short, because each recount reads them. */
+/** The size of the first and the last page of a list. They are small because every recount reads them. */
 const SHORT_PAGE = 10
 const MAX_PAGE = 500
 
@@ -18,7 +20,7 @@ interface CountedPage {
   readonly after: string | undefined
   readonly firstId: string
   readonly length: number
-  /** `NaN` if its messages have several. */
+  /** The priority of the page's messages, or `NaN` if they have different priorities. */
   readonly priority: number
   readonly counted: Counted
 }
@@ -27,14 +29,18 @@ export class Recount {
   readonly tally = new LetterTally()
   readonly #lists = LETTER_STATES.map((state) => new CountedList(state, this.tally))
 
-  /** Resolves to false if the count is wrong, because the holder has changed in another place. After a rejection it is wrong too. */
+  /**
+   * Updates the count. Resolves to `false` if cached pages turned out to be stale. The caller must then start over with
+   * a new `Recount`, and also after a rejection.
+   */
   async update(driver: WholeDriver, stats: QueueStats, signal: AbortSignal): Promise<boolean> {
     let later: QueueStats | undefined
     for (const list of this.#lists) {
       const { state } = list
       const hasKeptPages = await list.update(driver, stats[state], signal)
       if (!hasKeptPages || list.length === stats[state]) continue
-      // A change during the read explains a difference, and also causes the next recount. An arrival may drop a message.
+      // Tolerate a difference that changes during the read can explain, because those changes trigger another recount
+      // anyway. Each arrival counts twice, because it may also drop an old message.
       later ??= await driver.stats()
       const changes = 2 * (later.enqueuedTotal - stats.enqueuedTotal) + Math.abs(later[state] - stats[state])
       if (Math.abs(list.length - stats[state]) > changes) return false
@@ -46,7 +52,7 @@ export class Recount {
 class CountedList {
   readonly state: LetterState
   readonly tally: LetterTally
-  /** The messages of all pages in the tally. */
+  /** The number of messages in all counted pages. */
   length = 0
   #pages: CountedPage[] = []
 
@@ -55,7 +61,7 @@ class CountedList {
     this.tally = tally
   }
 
-  /** Resolves to whether it has kept a page unread. */
+  /** Recounts this list. Resolves to `true` if it reused at least one cached page without reading it. */
   async update(driver: WholeDriver, expected: number, signal: AbortSignal): Promise<boolean> {
     const old = this.#pages
     const kept = new Map(old.flatMap(({ firstId }, at) => (this.#mayKeep(at) ? [[firstId, at]] : [])))
@@ -73,19 +79,26 @@ class CountedList {
         unmet.delete(old[at] as CountedPage)
       }
     }
-    // The first message of each is gone, so a read has counted its others.
+    // These cached pages were never reached, so their first message is gone, and their other messages have been counted
+    // again.
     for (const page of unmet) this.#remove(page)
     return unmet.size < keptCount
   }
 
-  /** Only ready and dead messages arrive in known places. */
+  /**
+   * Whether the cached page at this index can be reused, because no message can arrive inside it. That is only
+   * predictable for ready and dead messages.
+   */
   #mayKeep(at: number): boolean {
     const [page, next] = [this.#pages[at], this.#pages[at + 1]]
     if (at === 0 || !next) return false
     return this.state === 'dead' || (this.state === 'ready' && page?.priority === next.priority)
   }
 
-  /** Counts the messages behind a cursor. Resolves to the id at which it has ended, unless that was the end of the list. */
+  /**
+   * Counts messages from the cursor `from` until `endsAt` accepts an id. Resolves to that id, or to `undefined` at the
+   * end of the list.
+   */
   async #read(
     driver: WholeDriver,
     from: string | undefined,
@@ -108,7 +121,7 @@ class CountedList {
       if (end || next === undefined) return end?.id
       after = next
       limit = Math.max(SHORT_PAGE, Math.min(MAX_PAGE, 4 * items.length, expected - this.length - SHORT_PAGE))
-      // Memory and SQLite answer without a tick of the event loop, and requests need one.
+      // The memory and SQLite drivers never yield to the event loop, so yield here to let HTTP requests run.
       if (limit > SHORT_PAGE) await yieldToEventLoop()
     }
   }

@@ -1,5 +1,6 @@
 /**
- * Sums up the routed letters among the messages that a diagnosis has read.
+ * Summarises the routed dead letters among messages that have been read: how many came from each source queue (their
+ * "home"), and their latest errors. `evidence.ts` uses it for a sample, and `recount.ts` for a whole queue.
  */
 import type { Paged, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
 import { type Origin, originOf } from '../../contract/reserved/origin.ts'
@@ -8,15 +9,15 @@ import { LETTER_STATES } from './routed.ts'
 
 type Seen = Pick<StoredMessage, 'headers' | 'key' | 'enqueuedAt' | 'log'>
 
-/** The first routed letters of a queue. */
+/** A summary of the first routed dead letters in a queue. */
 export interface Letters extends Failures {
-  /** The queues in which the letters have failed. */
+  /** The queues in which the dead letters failed. */
   readonly homes: readonly string[]
-  /** All are rows that a split has set aside. */
+  /** `true` if all of them are rows that a split has set aside, and not whole messages. */
   readonly areRows: boolean
 }
 
-/** Returns `undefined` unless most messages of the page are routed letters. */
+/** Summarises the routed dead letters in a page. Returns `undefined` unless they make up most of the page. */
 export function lettersOf({ items, next }: Paged<Seen>): Letters | undefined {
   const letters = items.flatMap(failureOf)
   const failures = 2 * letters.length > items.length ? summarize(letters, next !== undefined) : undefined
@@ -24,36 +25,42 @@ export function lettersOf({ items, next }: Paged<Seen>): Letters | undefined {
   return failures && { ...failures, homes, areRows: letters.every(({ part }) => part !== undefined) }
 }
 
-/** The routed letters that one queue holds. */
+/** The routed dead letters that one queue holds. */
 export interface HeldLetters {
-  /** Leaves out the rows that were set aside, because their messages have not failed. */
+  /**
+   * The dead letters by the queue in which they failed. Rows that a split set aside are omitted, because their messages
+   * have not failed.
+   */
   readonly byHome: ReadonlyMap<string, { readonly count: number; readonly latest: Failures }>
-  /** All messages of the queue were read. */
+  /** `true` if the count covers all messages of the queue. */
   readonly isWhole: boolean
 }
 
-/** Any producer can write the headers of a letter. */
+/** The maximum number of source queues to track. Their names come from headers, which any producer can write. */
 const MAX_HOMES = 1_000
-/** The error and the key of a finding are those of so many letters. */
+/** A finding takes its error and its key from this many of the latest dead letters. */
 const LATEST = 25
 
-/** How many letters of each home one `add` has counted. */
+/** The result of one `LetterTally.add()` call: the number of dead letters per source queue. */
 export type Counted = ReadonlyMap<string, number>
 
 interface Home {
   count: number
   latest: (Failed & { readonly among: Counted })[]
-  /** No letter that `latest` has had no room for is newer. */
+  /** The time of the newest dead letter that was dropped from `latest` for lack of space. */
   omittedAt: number
 }
 
-/** Counts letters by their home, in bounded memory. */
+/** Counts routed dead letters by the queue in which they failed, in bounded memory. */
 export class LetterTally {
   hasLetters = false
   #hasAllHomes = true
   readonly #homes = new Map<string, Home>()
 
-  /** False if removals have made room for a letter or a home that it has left out before. */
+  /**
+   * `false` if the tally must be rebuilt, because `remove()` has freed space for a dead letter or a source queue that
+   * was dropped earlier.
+   */
   get knowsLatest(): boolean {
     const isKnown = ({ count, latest, omittedAt }: Home): boolean =>
       count === latest.length || (latest[LATEST - 1]?.at ?? -Infinity) >= omittedAt
@@ -100,7 +107,7 @@ export class LetterTally {
   }
 }
 
-/** Returns `undefined` if none of these messages is a letter. */
+/** Counts the routed dead letters among these messages. Returns `undefined` if there are none. */
 export function heldAmong(seen: readonly Seen[], stats: QueueStats): HeldLetters | undefined {
   const tally = new LetterTally()
   tally.add(seen)

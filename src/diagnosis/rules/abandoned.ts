@@ -1,5 +1,6 @@
 /**
- * Decides whether the workers of a queue have gone.
+ * Decides whether a queue has lost its workers. The store does not register workers, so this is inferred from the
+ * queue's counters. The backlog rules and the advice on a single message use it.
  */
 import type { QueueStats } from '../../contract/driver/driver.ts'
 import type { Sample } from '../evidence.ts'
@@ -9,16 +10,22 @@ import { type Facts, LONG_WAIT_MS, WAIT_MS } from './facts.ts'
 export const START_WORKER =
   'Start a worker for this queue, or check that your worker uses this store and this queue name.'
 
-/** All that one sample can show. A worker that waits for its `rateLimit` looks the same. */
+/**
+ * Whether messages are waiting while none is claimed. A single sample cannot prove more than that, because a worker
+ * that waits for its `rateLimit` looks the same.
+ */
 export function seemsAbandoned({ claimed, oldestReadyAgeMs }: QueueStats): boolean {
   return claimed === 0 && oldestReadyAgeMs >= WAIT_MS
 }
 
-/** No sample shows a consumer or a limit, or the last such sign is long ago, or the workers have just withdrawn their reports. */
+/**
+ * Whether the queue has no worker, judged by the last sample that shows a sign of a consumer or of a limit. Returns
+ * `true` if there is no such sample, if that sample is old, or if the workers have just withdrawn their reports.
+ */
 export function isAbandoned({ now, stats, workersLeftAt }: Facts, { samples }: Trend): boolean {
   const lastSign = samples.findLastIndex(({ stats: then }: Sample, index) => {
     const isHeld = then.ready > 0 && then.limited === then.ready
-    // A failed attempt changes no total.
+    // A failed attempt changes no ack total, so detect it as a message that moved from ready to delayed.
     const next = samples[index + 1]?.stats ?? stats
     const hasFailed = [next, stats].some(({ ready, delayed }) => then.ready > ready && then.delayed < delayed)
     return then.claimed > 0 || trafficBetween(then, stats).finished > 0 || hasFailed || isHeld
@@ -27,7 +34,10 @@ export function isAbandoned({ now, stats, workersLeftAt }: Facts, { samples }: T
   return lastSign === -1 || haveJustLeft || now - (samples[lastSign + 1]?.at ?? now) >= LONG_WAIT_MS
 }
 
-/** Messages wait, and no worker claims or reports. The store still remembers failing keys then, but nobody probes those keys. */
+/**
+ * Whether messages are waiting while no worker claims or publishes reports. The store still lists failing keys in that
+ * case, but no worker tests whether those keys have recovered.
+ */
 export function hasNoWorker(facts: Facts): boolean {
   const { pipelines, stats, trend } = facts
   return (

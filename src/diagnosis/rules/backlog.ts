@@ -1,5 +1,6 @@
 /**
- * Messages wait: `no-consumer`, `falling-behind` and `catching-up`, or else a note of a standstill.
+ * The diagnosis rules for a queue with waiting messages. `backlog` reports `no-consumer`, `falling-behind` or
+ * `catching-up`. `standstill` is the fallback for an old backlog that no other rule explains. `findings.ts` calls both.
  */
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import type { Sample } from '../evidence.ts'
@@ -13,16 +14,21 @@ import { forecastOf } from './forecast.ts'
 import { bottlenecksOf, findObstacle, reportedObstacle } from './obstacle.ts'
 import { isStalledByOutage } from './outage.ts'
 
-/** Random arrivals vary by the root of their number. A lull within this many deviations does not mean that a backlog shrinks. */
+/**
+ * The number of random arrivals has a standard deviation of about its square root. A backlog only counts as shrinking
+ * if finished messages exceed arrivals by this many standard deviations.
+ */
 const DEVIATIONS = 3
-/** The store cannot see the limits inside a worker. */
+/**
+ * A caveat for the advice to add workers. Without published reports, the diagnosis cannot see limits inside a worker.
+ */
 const UNLESS_LIMITED =
   'That will not help if the workers are waiting for a rateLimit or a quota. Enable publishReports to find out.'
 
 export function backlog(facts: Facts): Finding | undefined {
   const { stats, trend: whole } = facts
   if (!whole || stats.paused || stats.oldestReadyAgeMs < WAIT_MS || keptLetters(facts)) return undefined
-  // A worker that only fails claims rarely.
+  // During an outage a worker rarely claims, so the queue would wrongly look abandoned.
   if (isStalledByOutage(facts)) return undefined
   if (isAbandoned(facts, whole)) return noConsumer(facts)
   if (isHeldOnPurpose(facts, whole)) return undefined
@@ -30,7 +36,7 @@ export function backlog(facts: Facts): Finding | undefined {
   const { arrived, finished, lanes } = trend
   const isLong = stats.oldestReadyAgeMs >= LONG_WAIT_MS
   const noise = isLong ? 1 : Math.max(FEW, arrived / 10)
-  // Failures shrink a backlog too, but that is no good news.
+  // Failures also shrink a backlog, so do not report `catching-up` if most messages leave by failing.
   if (finished - arrived >= Math.max(noise, DEVIATIONS * Math.sqrt(arrived)))
     return findBlocker(facts)?.code === 'failing' || 2 * trend.died > finished ? undefined : catchingUp(facts, trend)
   const isGrowing = arrived - finished >= noise && finished + lanes > 0 && (isLong || isSteady(trend))
@@ -38,8 +44,9 @@ export function backlog(facts: Facts): Finding | undefined {
 }
 
 /**
- * For a queue without another finding, whose rates show no trouble although it lasts. Killed workers keep their claims until their leases
- * end. And when a backlog turns, its growth and its decline cancel out for a moment.
+ * Reports an old backlog that no other rule has explained. That happens in two cases: killed workers keep their claims
+ * until their leases expire, and when a backlog starts to shrink, its earlier growth cancels out the decline for a
+ * moment.
  */
 export function standstill(facts: Facts): Finding | undefined {
   const { stats, trend } = facts
@@ -53,15 +60,16 @@ export function standstill(facts: Facts): Finding | undefined {
   const hasTurned = trend.samples.some((sample) => sample.stats.ready >= stats.ready + MANY)
   if (trend.finished > 0)
     return hasTurned ? note('catching-up', 'The backlog has begun to shrink.', 'Wait.') : undefined
-  // A short look cannot tell a standstill from slow work.
+  // A short observation cannot distinguish a standstill from slow handlers.
   if (1_000 * trend.seconds < LONG_WAIT_MS) return undefined
   const news = `No message has finished for ${duration(1_000 * trend.seconds)} or more.`
   return note('stuck', news, 'Check that the workers are alive. If the work is just slow, add workers.')
 }
 
 /**
- * Returns the trend since the end of a burst, such as a map, if that one burst has caused the backlog. Its messages are not a rate with which
- * the workers must keep up. A burst that adds to an older backlog does count, because it may come from a job that runs periodically.
+ * If a single burst of arrivals (such as a workflow's `run.map`) caused the backlog, returns the trend since that burst
+ * ended. A one-off burst is not a rate that the workers must keep up with. A burst that adds to an older backlog is not
+ * excluded, because it may come from a periodic job.
  */
 function afterBurst(trend: Trend): Trend | undefined {
   const { samples } = trend
@@ -76,20 +84,25 @@ function intervalsOf({ samples }: Trend): Traffic[] {
   return samples.slice(1).map(({ stats }, index) => trafficBetween((samples[index] as Sample).stats, stats))
 }
 
-/** The backlog grows between most samples. A burst makes it grow only once. */
+/**
+ * Whether the backlog grew in at least half of the intervals between samples. A single burst makes it grow in only one.
+ */
 function isSteady(trend: Trend): boolean {
   const intervals = intervalsOf(trend)
   return 2 * intervals.filter(({ arrived, finished }) => arrived > finished).length >= intervals.length
 }
 
 function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): boolean {
-  // A rate may let a message pass just when the details are read.
+  // A rate limit may have just let a message through when the details were read, so check the earlier samples too.
   if (!hold) return settings.rate !== null && samples.some((each) => each.stats.limited > 0)
   if (hold.limit === 'rate') return true
   return stats.limited === stats.ready && (hold.limit === 'pause' || hold.limit === 'retryAfter')
 }
 
-/** A report may come from a worker that claims nothing on purpose, or from one that has died since. */
+/**
+ * Builds the `no-consumer` finding. The advice quotes the workers' last report, if there is one, because that worker
+ * may have died or may be claiming nothing on purpose.
+ */
 function noConsumer(facts: Facts): Finding {
   const { stats } = facts
   const obstacle = reportedObstacle(facts)
@@ -106,7 +119,8 @@ function noConsumer(facts: Facts): Finding {
 function fallingBehind(facts: Facts, { arrived, finished, seconds, lanes }: Trend): Finding {
   const { stats } = facts
   const obstacle = findObstacle(facts)
-  // Without reports, a claim must stand for a lane, although a batch has many claims.
+  // Without worker reports, count each claim as one concurrency slot. That overestimates a batching worker, which holds
+  // many claims per slot.
   const workers = facts.pipelines.reduce((sum, each) => sum + each.workers, 0)
   const [unit, atWork] = workers > 0 ? ['worker', workers] : ['lane', Math.max(1, lanes)]
   const busy = Math.round(atWork)

@@ -1,5 +1,6 @@
 /**
- * All calls of some workers fail, while other workers succeed: `failing`.
+ * The diagnosis rule that reports `failing` when all calls of some workers fail while other workers succeed, as on a
+ * misconfigured host. `findings.ts` calls it, and `workers.ts` identifies those workers.
  */
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import { describeCause } from '../outage.ts'
@@ -28,7 +29,7 @@ export function brokenWorker(facts: Facts): Finding | undefined {
       remedy: { text: fix },
     }
 
-  // This alarm takes the place of "Nearly all calls fail".
+  // `failingAll` skips its alarm "Nearly all calls fail" in this case, so this finding must be the alarm.
   const { dead, requeue } = describeDead(stats)
   return {
     code: 'failing',

@@ -1,5 +1,6 @@
 /**
- * Marks the findings that describe one trouble. The finding with the remedy leads, and the others name it in `partOf`.
+ * Links findings that have the same root cause, so that the CLI and the dashboard can show them as one banner. Each
+ * symptom gets a `partOf` field with the code of the finding that has the fix. `findings.ts` calls it last.
  */
 import type { Finding, FindingCode } from '../../contract/monitoring/finding.ts'
 import { findBlocker } from './blocker.ts'
@@ -14,7 +15,7 @@ export function withCauses(findings: readonly Finding[], facts: Facts): Finding[
   })
 }
 
-/** The codes that can lead a finding, the best first. */
+/** Returns the codes of the findings that could be the cause of a finding with this `code`, in order of preference. */
 function leadersOf(code: FindingCode, facts: Facts): readonly (FindingCode | undefined)[] {
   const { ready, delayed, limited } = facts.stats
   const blocker = findBlocker(facts)?.code

@@ -1,5 +1,6 @@
 /**
- * The input of each rule, and the measures that rules share.
+ * Defines `Facts`, the input of every diagnosis rule in this folder, and the thresholds and sentence helpers that the
+ * rules share.
  */
 
 import type { QueueStats } from '../../contract/driver/driver.ts'
@@ -12,15 +13,15 @@ import { describeParts } from '../parts.ts'
 import type { Trend } from '../trend.ts'
 import { amount, duration } from '../words.ts'
 
-/** A consumer with a free lane takes a message sooner than this. */
+/** A consumer with a free concurrency slot claims a ready message within this time. */
 export const WAIT_MS = 1_000
-/** A shorter wait may be a burst, or a deploy. */
+/** A backlog younger than this may just be a burst or a deploy. */
 export const LONG_WAIT_MS = 10_000
-/** Fewer events than this may be chance. */
+/** Fewer events than this may be coincidence. */
 export const FEW = 3
-/** A few bad messages cannot explain this many failures with hardly a success. */
+/** This many failures with hardly a success cannot be explained by a few bad messages. */
 export const MANY = 10
-/** With this share of the messages, one cause explains a trouble. */
+/** The share of messages from which one cause, such as one key, counts as the explanation of a problem. */
 export const MOST = 0.8
 
 export interface Facts extends Details {
@@ -31,7 +32,10 @@ export interface Facts extends Details {
   readonly trend: Trend | undefined
 }
 
-/** Only the workers' reports show which settings they use. */
+/**
+ * Whether all workers already use this setting. Returns `false` if no worker publishes reports, because only reports
+ * show that.
+ */
 export function isInUse(setting: WorkerSetting, { pipelines }: Facts): boolean {
   return pipelines.length > 0 && pipelines.every(({ uses }) => uses.includes(setting))
 }
@@ -40,12 +44,18 @@ export function successesOf({ trend }: Facts): number {
   return trend ? trend.finished - Math.max(0, trend.died) : 0
 }
 
-/** The key that has most of the backlog. Only a queue with `perKey` counts its keys. */
+/**
+ * Returns the key that has more than half of the ready messages, if any. Only a queue with `perKey` counts messages per
+ * key.
+ */
 export function mainKeyOf({ largestKeys, ready }: QueueStats): KeyBacklog | undefined {
   return largestKeys?.find((each) => 2 * each.ready > ready)
 }
 
-/** The claims that wait out a `RetryAfter` in a lane, oldest first. */
+/**
+ * Returns the claims whose worker is waiting for a `RetryAfter` in place, in a concurrency slot. The oldest comes
+ * first.
+ */
 export function laneWaits({ claims, now }: Facts): SeenClaim[] {
   return claims.filter(({ waitsUntil = now }) => waitsUntil > now)
 }
@@ -55,29 +65,35 @@ export function waiting({ ready, oldestReadyAgeMs }: QueueStats): string {
   return ready === 1 ? `1 message has waited for ${wait}.` : `${amount(ready)} messages wait, the oldest for ${wait}.`
 }
 
-/** Begins a sentence. */
+/** Names a message at the start of a sentence: `Message "a" of key "acme"`. */
 export function nameOf({ id, key }: { readonly id: string; readonly key?: string | undefined }): string {
   return `Message ${describeName(id)}${key === undefined ? '' : ` of key ${describeName(key)}`}`
 }
 
-/** `"a", "b", "c" and 4 more` */
+/** Formats a shortened list of names: `"a", "b", "c" and 4 more`. */
 export function listOf(names: readonly string[], total: number, limit = FEW): string {
   const shown = names.slice(0, limit).map((name) => describeName(name))
   return shown.join(', ') + (total > limit ? ` and ${amount(total - limit)} more` : '')
 }
 
-/** A sentence to append, if the message is split. */
+/**
+ * Returns a sentence about the progress of a split message, such as ` It has 3 parts done.`, or `''` if there is none
+ * to show.
+ */
 export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
   const parts = !hidesParts && describeParts(claim)
   return parts ? ` It has ${parts}.` : ''
 }
 
-/** A sentence to append to a remedy, if no listing can choose the messages that the finding counts. */
+/**
+ * Returns a sentence that says where to find the messages that a finding counts, for cases in which no list filter
+ * selects exactly those messages.
+ */
 export function listedAmong(state: 'ready' | 'claimed'): string {
   return ` These messages have no list of their own. Look for them among the ${state} ones.`
 }
 
-/** `configure` is both the method and the subcommand. */
+/** Returns the advice to raise a limit. The word `configure` fits both `queue.configure()` and the CLI subcommand. */
 export function raise(limit: 'maxClaimed' | 'maxLength' | 'maxBytes'): string {
   return `raise limits.${limit} with configure`
 }

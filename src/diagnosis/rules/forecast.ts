@@ -1,5 +1,6 @@
 /**
- * Says when a shrinking backlog will be gone. The rate of the whole queue cannot tell that for a key that has a pace of its own.
+ * Estimates when a shrinking backlog will be gone, for the `catching-up` finding of `backlog.ts`. A key that is limited
+ * or stuck drains at its own speed, so it gets a separate estimate.
  */
 import type { KeyBacklog } from '../../contract/driver/listings.ts'
 import { describeName } from '../../contract/text/safe-text.ts'
@@ -8,7 +9,7 @@ import { amount, duration } from '../words.ts'
 import { type Facts, mainKeyOf } from './facts.ts'
 import { quietClaims } from './quiet-claims.ts'
 
-/** Ends a sentence about the backlog. */
+/** Returns the end of a sentence about the backlog, such as `and will be gone in about 3 min`. */
 export function forecastOf(facts: Facts, trend: Trend): string {
   const { stats } = facts
   const keys = (stats.largestKeys ?? []).filter((each) => hasOwnPace(each, facts))
@@ -16,12 +17,16 @@ export function forecastOf(facts: Facts, trend: Trend): string {
   if (standing)
     return `but the ${amount(standing.ready)} messages of key ${describeName(standing.key)} are not decreasing`
   const forAll = (stats.ready * trend.seconds) / (trend.finished - trend.arrived)
-  // Without a limit, a key gets more lanes when the other keys have finished.
+  // Use per-key estimates only if a limit holds messages back. Without a limit, a key gets more concurrency slots once
+  // the other keys finish.
   const forKeys = stats.limited > 0 ? keys.map((each) => secondsFor(each, trend)) : []
   return `and will be gone in about ${duration(1_000 * Math.max(1, forAll, ...forKeys))}`
 }
 
-/** Any other key may only wait for its turn. */
+/**
+ * Whether a key drains at its own speed: it has most of the backlog, is held back, or has a hanging call. Any other key
+ * may just be waiting in the round-robin.
+ */
 function hasOwnPace({ key }: KeyBacklog, facts: Facts): boolean {
   return [mainKeyOf(facts.stats), facts.hold, ...quietClaims(facts)].some((each) => each?.key === key)
 }

@@ -1,13 +1,17 @@
 /**
- * Shows a queue as its healthy keys see it. The backlog of a key that fails or cools down is old, and grows however many workers there
- * are. It would fake an overload, or hide a real one. So here that backlog counts as delayed.
+ * Rewrites the facts of a queue so that the backlog of failing or cooling-down keys counts as delayed instead of ready.
+ * That backlog grows however many workers there are, so it would fake an overload or hide a real one. `findings.ts` and
+ * `load.ts` apply it before they judge a backlog.
  */
 import type { Sample } from '../evidence.ts'
 import { trendOf } from '../trend.ts'
 import { hasNoWorker } from './abandoned.ts'
 import type { Facts } from './facts.ts'
 
-/** A key opens for each probe, so a backlog counts only if this many samples in a row show it. */
+/**
+ * A backlog counts only if this many consecutive samples show it, because a failing key is briefly unblocked for each
+ * probe call.
+ */
 const STEADY_SAMPLES = 5
 
 export function ofHealthyKeys(facts: Facts): Facts {
@@ -18,7 +22,8 @@ export function ofHealthyKeys(facts: Facts): Facts {
   const samples = trend.samples.map((sample) => withoutHeldKeys(sample, facts))
   const { stats } = samples.at(-1) as Sample
   const backlog = Math.min(...samples.slice(-STEADY_SAMPLES).map((each) => each.stats.ready))
-  // The store knows only the oldest message of all keys. Little's law estimates the wait of the healthy keys.
+  // The store reports only the oldest message across all keys, so estimate the wait of the healthy keys by Little's
+  // law.
   const waitMs = (1_000 * backlog * trend.seconds) / Math.max(1, trend.finished)
   return {
     ...facts,

@@ -1,14 +1,18 @@
 /**
- * The store's server may lose data: in a crash (`not-durable`), or when it is full (`may-evict`).
+ * The diagnosis rules for a store server that is configured so that it may lose data: in a crash (`not-durable`), or by
+ * eviction when it is full (`may-evict`). `store/findings.ts` calls them.
  */
 import type { ServerAddress } from '../../contract/driver/driver.ts'
 import type { StoreSpace } from '../../contract/driver/space.ts'
 import type { Finding } from '../../contract/monitoring/finding.ts'
 
-/** A loopback address, or the path of a socket. */
+/** Matches a loopback address, or the path of a Unix socket. */
 const LOCAL = /^(?:(?:.+\.)?localhost$|127\.\d|::1$|\/)/i
 
-/** A server on this host gets no finding, because it is usually that of a developer. */
+/**
+ * Reports a server that would lose data in a crash. A server on this host is not reported, because it is usually a
+ * development server.
+ */
 export function storeNotDurable({ howToPersist }: StoreSpace, server: ServerAddress | undefined): Finding | undefined {
   if (howToPersist === undefined || LOCAL.test(server?.address ?? '')) return undefined
   return {

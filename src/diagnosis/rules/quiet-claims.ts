@@ -1,15 +1,19 @@
 /**
- * Finds the claims that take far too long, and show no progress.
+ * Finds "quiet" claims: those that have shown no progress for much longer than other messages take. The `stuck` rule
+ * and the outage rules use them to detect hanging handlers.
  */
 import type { SeenClaim } from '../evidence.ts'
 import { MINUTE_MS } from '../words.ts'
 import { type Facts, FEW } from './facts.ts'
 
-/** A claim is quiet when it is so many times as old as the others, and older than `MIN_MS`. */
+/**
+ * A claim counts as hanging after this many times the typical processing time without progress, but never before
+ * `MIN_MS`.
+ */
 export const HANG_FACTOR = 10
 const MIN_MS = 15_000
 
-/** The oldest comes first. */
+/** Returns the claims that have shown no progress for too long, oldest first. */
 export function quietClaims(facts: Facts): SeenClaim[] {
   const limitMs = Math.max(MIN_MS, Math.min(limitByOthers(facts), limitWithoutMeasure(facts)))
   return facts.claims.filter(
@@ -17,13 +21,19 @@ export function quietClaims(facts: Facts): SeenClaim[] {
   )
 }
 
-/** By Little's law, the time that other messages take is the number at work divided by the rate of their ends. */
+/**
+ * Returns the hang threshold that other messages imply: `HANG_FACTOR` times their typical duration. That duration is
+ * the lower of the median claim's age and the mean by Little's law (claims divided by throughput).
+ */
 export function limitByOthers({ now, trend, medianClaimedAt = -Infinity }: Facts): number {
   const meanMs = trend && trend.finished >= FEW ? (1_000 * trend.lanes * trend.seconds) / trend.finished : Infinity
   return HANG_FACTOR * Math.min(meanMs, now - medianClaimedAt)
 }
 
-/** When all lanes hang, or the queue is quiet, no other message gives a measure. */
+/**
+ * Returns a fixed hang threshold for when too few messages finish to compare with, because all handlers hang or the
+ * queue is nearly idle.
+ */
 function limitWithoutMeasure({ stats, trend }: Facts): number {
   if (!trend || trend.finished >= FEW) return Infinity
   return stats.ready > 0 && trend.finished === 0 ? MINUTE_MS : 5 * MINUTE_MS

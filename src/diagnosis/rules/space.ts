@@ -1,5 +1,6 @@
 /**
- * The whole store is near its limit: `nearly-full`.
+ * The diagnosis rule that reports `nearly-full` when the whole store is running out of space, and names the queues that
+ * use the most. `store/findings.ts` calls it.
  */
 
 import type { StoreSpace } from '../../contract/driver/space.ts'
@@ -11,19 +12,22 @@ import { size } from '../words.ts'
 
 const WARNING_SHARE = 0.2
 const ALARM_SHARE = 0.05
-/** A small store on a large disk has no use for a fifth of the disk. */
+/**
+ * A floor for the size against which free space is judged. A small store does not need a fifth of a large disk, so it
+ * is compared with this size instead.
+ */
 const AMPLE_BYTES = 5e9
 const MAX_NAMED = 3
-/** A smaller part is not worth a word. */
+/** The finding names only data that takes at least this share of the used space. */
 const NAMED_SHARE = 0.1
 
-/** `undefined` while more than a fifth of the space is free. */
+/** Rates the store's free space. Returns `undefined` while more than a fifth is free. */
 export function severityOf({ maxBytes, freeBytes, usedBytes }: StoreSpace): Severity | undefined {
   const share = freeBytes / Math.min(maxBytes, Math.max(usedBytes + freeBytes, AMPLE_BYTES))
   return share <= ALARM_SHARE ? 'alarm' : share <= WARNING_SHARE ? 'warning' : undefined
 }
 
-/** `parts` come largest first. */
+/** Builds the finding for a nearly full store. `parts` must be sorted by size, largest first. */
 export function storeNearlyFull(space: StoreSpace, parts: readonly Part[]): Finding | undefined {
   const severity = severityOf(space)
   if (!severity) return undefined

@@ -1,5 +1,6 @@
 /**
- * A handler takes far too long, and shows no progress: `stuck`.
+ * The diagnosis rule that reports `stuck` when a handler has shown no progress for much longer than other messages
+ * take. `findings.ts` calls it.
  */
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import { describeName } from '../../contract/text/safe-text.ts'

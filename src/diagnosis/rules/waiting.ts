@@ -1,5 +1,6 @@
 /**
- * Calls meet an outage: all calls, or those of some keys. Each gives a finding with the code `failing`.
+ * The diagnosis rules that report `failing` when messages wait for a service outage to end. `outageOfAll` covers a step
+ * in which no call succeeds, and `outageOfSome` covers single keys or messages. `findings.ts` calls both.
  */
 
 import type { Finding } from '../../contract/monitoring/finding.ts'
@@ -13,7 +14,7 @@ import { type Facts, listOf, nameOf } from './facts.ts'
 import { findMassFailure } from './mass-failure.ts'
 import { findOutage, isStalledByOutage, presentWaits } from './outage.ts'
 
-/** An outage that stalls a queue for this long is an alarm, as a backlog that old is. */
+/** An outage that stalls a queue for this long becomes an alarm. A growing backlog becomes an alarm at the same age. */
 const LONG_OUTAGE_MS = 5 * MINUTE_MS
 
 export function outageOfAll(facts: Facts): Finding | undefined {
@@ -32,9 +33,9 @@ export function outageOfAll(facts: Facts): Finding | undefined {
   }
 }
 
-/** A large service always has some keys that are down, so this is only a note. */
+/** Reports an outage of single keys or messages. It is only a note, because with many keys, some are always down. */
 export function outageOfSome(facts: Facts): Finding | undefined {
-  // A broken worker makes healthy keys fail too.
+  // A broken worker also makes healthy keys fail, so do not blame the keys in that case.
   if (outageOfAll(facts) || brokenWorker(facts)) return undefined
   const words = failingKeys(facts) ?? failingMessage(facts)
   return words && { code: 'failing', severity: 'note', ...words }
@@ -81,7 +82,10 @@ function failingMessage(facts: Facts): Words | undefined {
   )
 }
 
-/** The trend as a whole still has the successes from before a new outage. */
+/**
+ * Whether a message finished since the previous sample. The whole trend would still include successes from before a new
+ * outage.
+ */
 function succeedsNow({ trend, stats }: Facts): boolean {
   const before = trend?.samples.at(-2)?.stats ?? stats
   return trafficBetween(before, stats).finished > 0

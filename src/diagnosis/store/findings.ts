@@ -1,5 +1,6 @@
 /**
- * The findings of a whole store. A store with room costs two reads.
+ * Diagnoses the store as a whole: free space, durability settings, and an unfinished `millrace copy`. `diagnose()`,
+ * `millrace status` and the dashboard call it. A store with enough free space costs two reads.
  */
 
 import type { Backend } from '../../contract/driver/driver.ts'
@@ -11,7 +12,9 @@ import { severityOf, storeNearlyFull } from '../rules/space.ts'
 import { unreadable } from '../unchecked.ts'
 import { type Part, partsOf } from './contents.ts'
 
-/** An estimate reads all queues. So the diagnoses of all queues share it, for so long after its end. */
+/**
+ * How long an estimate of space usage is cached. An estimate reads all queues, so the diagnoses of all queues share it.
+ */
 const ESTIMATE_MS = 10_000
 
 const UNFINISHED_COPY: Finding = {
@@ -24,7 +27,7 @@ const UNFINISHED_COPY: Finding = {
 
 const estimates = new WeakMap<Backend, { readonly parts: Promise<Part[]>; endsAt: number }>()
 
-/** Never rejects. */
+/** Resolves to the findings of the store. It never rejects, because a read error becomes a finding. */
 export async function diagnoseStore(backend: Backend): Promise<Finding[]> {
   const unread =
     (what: string) =>
@@ -46,7 +49,10 @@ async function findInSpace(backend: Backend): Promise<Finding[]> {
   return [finding, storeNotDurable(space, backend.server), storeMayEvict(space)].flatMap((each) => each || [])
 }
 
-/** The findings of a queue that those of its store leave over. The advice to resume a queue would be wrong in half a store. */
+/**
+ * Returns the findings of a queue that still apply, given the findings of its store. During an unfinished copy it drops
+ * `paused`, because the advice to resume would be harmful.
+ */
 export function besides(ofStore: readonly Finding[], ofQueue: readonly Finding[]): readonly Finding[] {
   return ofStore.includes(UNFINISHED_COPY) ? ofQueue.filter(({ code }) => code !== 'paused') : ofQueue
 }

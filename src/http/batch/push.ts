@@ -1,5 +1,6 @@
 /**
- * Stores all messages of a batch, or none. The queue does not say which payload it has refused, so this file finds that one.
+ * The route `batch/push`: enqueues all messages of a batch, or none. `enqueueAll()` does not say which payload it
+ * refused, so this file finds that payload's index for the error response.
  */
 
 import type { Enqueued, Entry } from '../../contract/api/queue.ts'
@@ -20,7 +21,7 @@ export async function pushBatch(context: Context, batch: Batch<Push>): Promise<u
     httpCall.confirm({ results: await store(context, entries) })
   } catch (error) {
     if (payloadFaultOf(error)) await checkPushBatch(open, batch)
-    // Status 429 would make the client repeat a batch that can never fit.
+    // Report a batch that can never fit as a `LIMIT` error, because status 429 would make the client retry forever.
     if (!isTransientRefusal(error) && error instanceof QueueFullError) throw new Refusal('LIMIT', error.message)
     throw error
   }
@@ -28,11 +29,14 @@ export async function pushBatch(context: Context, batch: Batch<Push>): Promise<u
 
 async function store({ queue, open }: Context, entries: readonly Entry<unknown>[]): Promise<Enqueued[]> {
   if (!(queue instanceof Topic)) return queue.enqueueAll(entries)
-  // As in `publish`, the store must first have the groups that this process has just opened.
+  // As `publish()` does, wait until the store has the groups that this process has just opened.
   return queue.groups().then(() => enqueue(open, entries))
 }
 
-/** Rejects with the index of the first payload that the queue refuses. Writes nothing. */
+/**
+ * Validates each payload without writing anything. Rejects with an error that names the index of the first invalid
+ * payload.
+ */
 export async function checkPushBatch(open: OpenQueue<unknown>, { messages }: Batch<Push>): Promise<void> {
   const checks = await Promise.allSettled(messages.map((message) => checkPush(open, message)))
   for (const [index, check] of checks.entries()) {

@@ -1,8 +1,9 @@
 /**
- * Waits for one message, as `receive` does, and adds those that are ready behind it.
+ * The route `batch/receive`: waits for one message as `receive` does, and then adds further messages that are already
+ * ready.
  *
- * The size of the first message bounds the second claim. Otherwise each request to a queue of large messages would load a hundred
- * of them, and release nearly all.
+ * The size of the first message limits how many more are claimed. Otherwise each request to a queue of large messages
+ * would load a hundred of them, and release nearly all.
  */
 
 import { stringify } from '../../contract/codecs/codec.ts'
@@ -14,7 +15,7 @@ import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from 
 import type { Context } from '../http-call.ts'
 import { showDelivery } from '../wire.ts'
 
-/** After this time a batch takes no more messages, because no server renews the leases of its first ones. */
+/** How long a batch may take to fill. No server renews the leases of the messages that it has already claimed. */
 const FILL_MS = 1_000
 const NO_LISTENER = { isObserved: false, emit: () => false }
 
@@ -50,7 +51,7 @@ async function claimBatch(context: Context, limit: number, endsAt: number): Prom
     texts.push(text)
   }
   const claims = [first, ...others]
-  // If the store fails now, the client must still get the messages that fit.
+  // Ignore a failed release of the surplus messages, because the client must still get those that fit.
   await releaseUnsent(open, claims.splice(texts.length)).catch(() => {})
   return { claims, bytes: bodyOf(texts) }
 }
@@ -59,7 +60,10 @@ function bodyOf(deliveries: readonly string[]): Buffer {
   return Buffer.from(`{"messages":[${deliveries.join(',')}]}\n`)
 }
 
-/** Claims up to `count` ready messages, and stops before one that must run alone. An error or an abort only shortens the list. */
+/**
+ * Claims up to `count` ready messages. It stops at a message that must be handled alone, because it may have crashed a
+ * worker. After an error or an abort, it returns the claims that it has.
+ */
 async function claimReady({ open, httpCall: { signal } }: Context, count: number): Promise<Claim[]> {
   if (signal.aborted) return []
   const options = { ...consumerOptions(open, { signal }), leavesProcess: true }

@@ -1,6 +1,6 @@
 /**
- * Settles or extends many claims. Each message runs the single action, and gets its answer or its error. The engine sends the
- * settlements of one tick as one store call.
+ * Builds the batch versions of `ack`, `fail`, `release` and `extend`. Each message runs the single action, and gets its
+ * own result or error. The engine combines the settlements of one tick into one store call.
  */
 import { abortable } from 'abort-controller-x'
 import { requireClaimed } from '../claims.ts'
@@ -13,7 +13,8 @@ type Run<Args> = (context: Context, args: Args) => Promise<object | undefined>
 export function forEachClaim<Args extends { readonly token: string }>(run: Run<Args>): Run<Batch<Args>> {
   return async (context, { messages }) => {
     const { open, httpCall } = context
-    // Only a live claim opens the queue, so stale tokens make no queue in the store.
+    // Open the queue only for a message that is really claimed, so that stale tokens cannot create a queue in the
+    // store.
     const openFor = (message: Args) => requireClaimed(open, message).then(() => open.ready())
     const opening = open.isReady ? [] : messages.map(openFor)
     await abortable(httpCall.signal, Promise.allSettled(opening))

@@ -1,17 +1,19 @@
 /**
- * `dashboard()`: all queues of a store over HTTP, with the routes that steer them, the metrics and the dashboard's files.
+ * `dashboard()`: serves all queues of a store over HTTP, with management routes, Prometheus metrics and the web UI. The
+ * files of this folder:
  *
- *   options.ts       what the application decides
- *   dashboard.ts     checks the options, and hands out the two handlers
- *   dispatcher.ts    leads a request past the guards and `authorize` to its route
- *   mount-path.ts    finds the path below the dashboard
- *   guards.ts        keeps other sites out
- *   store-queues.ts  opens the queues that requests name
- *   route.ts         the type of a route, and answers.ts those of its answers
- *   routes/          the routes that show and steer
- *   monitor/         samples the store for the overview and the metrics
- *   page-files.ts    the dashboard's files
- *   documents.ts     compresses an answer, and tags it
+ *   options.ts       the public option types
+ *   dashboard.ts     validates the options, and returns the `fetch` and `listener` handlers
+ *   dispatcher.ts    applies the security checks and `authorize`, and calls the route
+ *   mount-path.ts    finds a request's path relative to the dashboard's mount point
+ *   guards.ts        blocks requests from other websites
+ *   store-queues.ts  opens and caches the queues that requests name
+ *   route.ts         the type of a route
+ *   answers.ts       the request and response types
+ *   routes/          the routes that inspect and manage queues
+ *   monitor/         polls the store for the overview and the metrics
+ *   page-files.ts    the static files of the web UI
+ *   documents.ts     adds gzip and an ETag to a response
  */
 
 import { boolean, callable, checkOptions, type Rules, record } from '../../contract/validation/check-options.ts'
@@ -67,7 +69,7 @@ export function dashboard(options: DashboardOptions): Dashboard {
   return {
     async fetch(request, environment) {
       const transport = new FetchTransport(request)
-      // On Node, Hono passes the request of the server along, which has the whole path.
+      // On Node, Hono passes the original `IncomingMessage`, whose URL still includes the mount path.
       const original = (environment as { incoming?: { url?: string } } | undefined)?.incoming?.url
       void dispatcher.answer(request, transport, original)
       return transport.response

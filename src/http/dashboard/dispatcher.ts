@@ -1,6 +1,7 @@
 /**
- * Leads a request to its route. The order is: host, path, method, site, `authorize`, mode, arguments, store. So a refused
- * request costs the store nothing, and learns nothing about it.
+ * Routes each request of `dashboard()`. It checks, in order: the host, the path, the method, the origin, `authorize`,
+ * `readOnly` and `hidePayloads`, and the arguments. Only then does it access the store, so a refused request causes no
+ * load and reveals nothing about the store.
  */
 import { abortable } from 'abort-controller-x'
 import { describeValue } from '../../contract/errors/errors.ts'
@@ -42,7 +43,10 @@ interface RoutedCall {
   readonly httpCall: HttpCall
   readonly access: DashboardAccess
   readonly location: Location
-  /** The `:name` of the path, and below `/queues` what it stands for. */
+  /**
+   * The decoded `:name` of the path. For a route under `/queues`, `target` is the queue, topic or group that it refers
+   * to.
+   */
   readonly name: string
   readonly target: Target | undefined
 }
@@ -65,7 +69,7 @@ export class Dispatcher {
     this.#monitor = new Monitor(options.backend)
   }
 
-  /** `original` is the path before a framework has shortened it. Never rejects. */
+  /** Handles one request. `original` is its URL path before a framework stripped the mount prefix. Never rejects. */
   async answer(request: Request, transport: Transport, original: string | undefined): Promise<void> {
     for (const [name, value] of Object.entries(SECURITY_HEADERS)) transport.setHeader(name, value)
     await this.#gateway.answer(transport, async (httpCall) => {
@@ -101,7 +105,8 @@ export class Dispatcher {
   async #dispatch({ method, headers }: Request, location: Location, httpCall: HttpCall): Promise<object | undefined> {
     const { found: endpoint, name: decoded } = this.#route(location.path)
     if (!endpoint) throw unknownPath()
-    // No URL keeps the names `.` and `..`, so they stand behind a comma. The comma of any other name is `%2C`.
+    // URLs normalise `.` and `..` away, so clients write those two names as `,.` and `,..`. In any other name, a comma
+    // is encoded as `%2C`.
     const name = /^\/\w+\/,(\.\.?)\//.exec(location.path)?.[1] ?? decoded
     const { action, changes, path } = endpoint
     checkMethod(httpCall, action, endpoint)
@@ -155,7 +160,8 @@ export class Dispatcher {
     const context = { backend, monitor, workflows, name, readOnly, hidePayloads, signal, queue, authorize, httpCall }
     if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
     const running = route.run(context, args)
-    // A change gets its answer although the dashboard closes. One that has failed may have taken effect too.
+    // A write is never aborted, so that it gets its response even while the dashboard closes. Invalidate the monitor
+    // after a failure too, because the write may have taken effect.
     const invalidate = () => call.target && this.#monitor.invalidate(name)
     const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
     return body && beginDocument(httpCall, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))
@@ -179,7 +185,10 @@ export class Dispatcher {
   }
 }
 
-/** Makes the access of another action, as if the client had requested that. An `authorize` may go by the URL. */
+/**
+ * Builds the `DashboardAccess` for an additional permission check, as if the client had requested `action`. It rewrites
+ * the URL too, because `authorize` may decide by URL.
+ */
 function furtherAccess(access: DashboardAccess, action: DashboardAction, other: string | undefined): DashboardAccess {
   const { queue, group } = other === undefined ? access : targetOf(other, undefined)
   const url = new URL(access.request.url)
@@ -193,7 +202,8 @@ function furtherAccess(access: DashboardAccess, action: DashboardAction, other: 
 async function sendFile({ httpCall, location, name }: RoutedCall): Promise<object | undefined> {
   const file = (await pageFiles())[`/${name}`]
   if (!file) throw unknownPath()
-  // The browser keeps the file, and asks each time whether its tag still holds. No shared cache may skip `authorize`.
+  // The browser may cache the file, but must revalidate its ETag each time. `private` keeps shared caches from
+  // bypassing `authorize`.
   httpCall.transport.setHeader('cache-control', 'private, no-cache, no-transform')
   const body = name === '' ? withLinksFrom(location, file.body) : file.body
   return beginDocument(httpCall, file.contentType, Buffer.from(body))

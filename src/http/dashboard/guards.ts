@@ -1,6 +1,7 @@
 /**
- * Keeps other sites out. A browser sends cookies to any server, and reaches those behind a firewall. So `authorize` alone
- * cannot tell the operator from a page that the operator visits.
+ * Protects the server against other websites: DNS rebinding (`checkHost`), cross-site request forgery (`checkSite`) and
+ * framing. `authorize` alone is not enough, because an operator's browser sends its cookies, and reaches servers behind
+ * a firewall, on behalf of any page that it visits.
  */
 import { isIP } from 'node:net'
 import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
@@ -9,8 +10,9 @@ import { Refusal } from '../errors.ts'
 import type { Head } from '../transport/transport.ts'
 
 /**
- * Three usual headers are left out. `Strict-Transport-Security` and `Origin-Agent-Cluster` bind the whole host, which belongs to
- * the application. Over plain HTTP a browser ignores `Cross-Origin-Opener-Policy`, and logs an error.
+ * The security headers of every dashboard response. Three common headers are omitted on purpose.
+ * `Strict-Transport-Security` and `Origin-Agent-Cluster` apply to the whole host, which belongs to the application.
+ * `Cross-Origin-Opener-Policy` is ignored over plain HTTP, where it only logs an error.
  */
 export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy':
@@ -36,7 +38,10 @@ export const hostsRule: Rule = (value, field) => {
     )
 }
 
-/** No other site can own `localhost` or an address. */
+/**
+ * Refuses a request whose `Host` header is not allowed. `localhost` and IP addresses always pass, because no other
+ * website can own them.
+ */
 export function checkHost({ headers }: Head, allowHosts: readonly string[]): void {
   const host = (headers['host'] ?? '').toLowerCase().replace(/\.?(:\d*)?$/, '')
   const fits = (allowed: string) => (allowed.startsWith('*') ? host.endsWith(allowed.slice(1)) : host === allowed)
@@ -47,10 +52,10 @@ export function checkHost({ headers }: Head, allowHosts: readonly string[]): voi
 }
 
 /**
- * Refuses a change that a page of another origin has sent. `'*'` in `allowOrigins` does not allow it.
+ * Refuses a write request that a page of another origin has sent. A `'*'` in `allowOrigins` does not allow it.
  *
- * Browsers send `Sec-Fetch-Site` only over HTTPS and to localhost, and no `Origin` with the GET of an image. Programs send
- * none of the three headers.
+ * It checks `Sec-Fetch-Site`, `Origin` and `Referer`, because browsers send the first only over HTTPS or to localhost,
+ * and omit the second when they load an image. Non-browser clients send none of them, and pass.
  */
 export function checkSite({ headers }: Head, allowOrigins: readonly string[]): void {
   const { 'sec-fetch-site': site, origin, referer, host = '' } = headers

@@ -1,6 +1,7 @@
 /**
- * The files of the dashboard, bundled from `src/page` at first use. The build replaces this module by one with the finished
- * files, so that the published package needs no esbuild, reads no files and can be bundled.
+ * Provides the static files of the dashboard's web UI to `dispatcher.ts`. In the repository, esbuild bundles them from
+ * `src/page` at first use. The build replaces this module with one that contains the finished files, so the published
+ * package needs no esbuild, reads no files and can be bundled.
  */
 import { readFile } from 'node:fs/promises'
 import { extname } from 'node:path'
@@ -16,7 +17,7 @@ const LICENCES = { Preact: 'preact', uPlot: 'uplot', 'Preact Signals': '@preact/
 
 let files: Promise<Readonly<Record<string, PageFile>>> | undefined
 
-/** Fulfils with each file by its path: `/`, `/page.js`, … The files name each other by relative URLs. */
+/** Resolves to the files by path, such as `/` and `/page.js`. They refer to each other by relative URLs. */
 export function pageFiles(): Promise<Readonly<Record<string, PageFile>>> {
   files ??= bundlePage()
   return files

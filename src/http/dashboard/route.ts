@@ -1,6 +1,6 @@
 /**
- * The type of a route that shows or steers a store. The server has checked the request before `run` begins: its host and
- * origin, `authorize`, `readOnly`, and its arguments.
+ * The types of the dashboard's management routes, which `routes/table.ts` lists. Before `dispatcher.ts` calls a route's
+ * `run`, it has checked the host, the origin, `authorize`, `readOnly` and the arguments.
  */
 
 import type { Backend } from '../../contract/driver/driver.ts'
@@ -13,17 +13,25 @@ import type { Monitor } from './monitor/monitor.ts'
 import type { DashboardAction, OperatingAction } from './options.ts'
 
 export interface Route extends Signature {
-  /** Below `basePath`. Its one parameter is `:name`, as in `/queues/:name/pause`. */
+  /** The path relative to `basePath`. Its only parameter is `:name`, as in `/queues/:name/pause`. */
   readonly path: string
-  /** `authorize` sees it. No two routes have the same. */
+  /** The action name that `authorize` receives. It is unique to this route. */
   readonly action: OperatingAction
   /** One line for the OpenAPI file. */
   readonly summary: string
-  /** The route writes to the store, so `readOnly` refuses it. A POST that only counts does not. */
+  /**
+   * `true` if the route writes to the store, so that `readOnly` refuses it. It is `false` for a POST that only counts.
+   */
   readonly changes: boolean
-  /** The route writes events to the `httpCall`, and fulfils with no body. It must hide quotes in errors itself. */
+  /**
+   * The route streams events to `httpCall` instead of returning a body. With `hidePayloads`, it must redact quoted
+   * values in errors itself.
+   */
   readonly streams?: true
-  /** Fulfils with the JSON body of a 200. An `Encoded` in it keeps its text. Throw a `Refusal` for another status. */
+  /**
+   * Resolves to the JSON body of a 200 response. `Encoded` values in it are written verbatim. Throw a `Refusal` for any
+   * other status.
+   */
   run(context: RouteContext, args: never): Promise<object | undefined>
 }
 
@@ -31,23 +39,29 @@ export interface RouteContext {
   readonly backend: Backend
   readonly monitor: Pick<Monitor, 'overview' | 'history' | 'invalidate' | 'forget'>
   /**
-   * The decoded `:name`, or `''` if the path has none. Below `/queues` it is the name in the store, such as `orders` or
-   * `@topic/news/mail`, and never that of the records of a workflow or of schedules. The store may not have it.
+   * The decoded `:name`, or `''` if the path has none. Under `/queues` it is the queue's name in the store, such as
+   * `orders` or `@topic/news/mail`, and never the internal queue of a workflow or of schedules. The queue may not
+   * exist.
    */
   readonly name: string
   readonly httpCall: HttpCall
   readonly readOnly: boolean
-  /** No payload, header, cursor, progress, log or result may leave, and no search may read one. */
+  /** If `true`, the route must not return or search any payload, header, cursor, progress, log or result. */
   readonly hidePayloads: boolean
-  /** The streams of a workflow use one object, because its watchers share their reads. */
+  /**
+   * The shared `Workflow` objects by name. Event streams use them, because the watchers of one object share their store
+   * reads.
+   */
   readonly workflows: SharedByKey<Workflow>
-  /** Aborts when the client goes away, or the dashboard closes. */
+  /** Aborts when the client disconnects, or the dashboard closes. */
   readonly signal: AbortSignal
   /**
-   * Opens the queue `name` or an `other`, whatever its codec. Rejects with status 404 if the store does not have it,
-   * and creates none. Requests share the object, so do not close it.
+   * Opens the queue `name`, or the queue `other`, whatever its codec. Rejects with status 404 if it does not exist, and
+   * never creates it. Requests share the object, so do not close it.
    */
   queue(other?: string): Promise<Queue>
-  /** Rejects with status 403 unless the client may also use this action, on the queue `name` or on an `other`. */
+  /**
+   * Rejects with status 403 unless `authorize` also allows this action, on the queue `name` or on the queue `other`.
+   */
   authorize(action: DashboardAction, other?: string): Promise<void>
 }

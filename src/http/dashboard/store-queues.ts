@@ -1,8 +1,8 @@
 /**
- * Opens the queues and topics of a store by their names, whatever their codecs. Clients choose the names, so the number of
- * open objects has a bound.
+ * Opens and caches the queues and topics that dashboard requests name, whatever their codecs. Clients choose the names,
+ * so `maxQueues` limits the cache.
  *
- * Only `push`, `receive` and `stream` create a queue, because a producer or a worker may be the first to start.
+ * Only `push`, `receive` and `stream` create a missing queue, because a producer or a worker may be the first to start.
  */
 import { json } from '../../contract/codecs/codec.ts'
 import type { Backend, QueueDriver } from '../../contract/driver/driver.ts'
@@ -17,20 +17,25 @@ import type { HttpCall } from '../http-call.ts'
 import { insideOf } from '../queues.ts'
 import type { DashboardAction, DashboardOptions } from './options.ts'
 
-/** A queue, a topic or a group in one spelling, however the request names it. */
+/**
+ * The queue, topic or group that a request refers to, normalised so that it does not depend on how the URL spells it.
+ */
 export interface Target {
   readonly queue: string
   readonly group: string | undefined
   /** The name in the store. A plain name without a group may still turn out to be a topic. */
   readonly name: string
-  /** The path has no name of the store, so it fits a queue and a topic. */
+  /** `true` if the path has a plain name without `@topic/`, which may mean a queue or a topic. */
   readonly isPlain: boolean
 }
 
 interface Entry {
   readonly opened: Queue | Topic
   users: number
-  /** The store had no queue of the topic's plain name. On Redis a search for a missing name walks all keys. */
+  /**
+   * Set on a topic if the store had no queue with its plain name. This is cached, because on Redis looking up a missing
+   * name scans all keys.
+   */
   hasPlainName?: true
 }
 
@@ -51,14 +56,20 @@ export function targetOf(given: string, inQuery: string | undefined): Target {
   return { queue, group, name: group === undefined ? own : `${own}/${group}`, isPlain: !parts }
 }
 
-/** A plain name means the queue, and with a group the topic. If the store has only the other, it means that. */
+/**
+ * Returns the store names to try, in order. A plain name means a queue, or a topic if a group is given. The other
+ * meaning is the fallback.
+ */
 function namesOf({ queue, name, isPlain }: Target): [meant: string] | [meant: string, other: string] {
   const topic = topicQueue(queue)
   if (!isPlain) return [topic]
   return name === queue ? [queue, topic] : [topic, queue]
 }
 
-/** A store lists the groups of a topic, and not the topic. On SQLite only that list leaves an old file as it is. */
+/**
+ * Whether a topic exists, which shows only in its groups. On SQLite it uses the list of queues, because any other
+ * request would upgrade an old file.
+ */
 async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
   if (backend.features.upgradesOnUse) return (await backend.queues()).some((queue) => topicOf(queue) === topic)
   return (await onDriver(backend, topic, (driver) => driver.groups())).length > 0
@@ -66,7 +77,7 @@ async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
 
 export class StoreQueues {
   readonly options: Pick<DashboardOptions, 'backend' | 'middleware'> & { readonly maxQueues: number }
-  /** By their names in the store, the one that was unused for longest first. */
+  /** The open queues and topics by their names in the store, least recently used first. */
   readonly #entries = new Map<string, Entry>()
   readonly #closing = new Set<Promise<unknown>>()
   #connection: QueueDriver | undefined
@@ -76,18 +87,22 @@ export class StoreQueues {
     this.options = options
   }
 
-  /** A backend disconnects when its last driver closes, so each request would connect anew. */
+  /**
+   * Keeps one driver open. A backend disconnects when its last driver closes, so each request would otherwise
+   * reconnect.
+   */
   stayConnected(): void {
     this.#connection ??= this.options.backend.open('', { close: async () => this.#connection?.close() })
   }
 
   /**
-   * Fulfils with the queue or the topic, which stays open until the request has its answer. With `checksStore`, an open object
-   * does not prove that its queue exists, because another process may have removed that, and no action creates the queue.
+   * Resolves to the queue or the topic, which stays open until the request has finished. With `checksStore`, it
+   * bypasses the cache to check that the queue still exists, because another process may have removed it, and it never
+   * creates the queue.
    */
   async find(target: Target, action: DashboardAction, httpCall: HttpCall, checksStore = false): Promise<Queue | Topic> {
     const creates = !checksStore && (action === 'push' || action === 'receive' || action === 'stream')
-    // A removal closes the object of its queue.
+    // Drop a cached object that is closed, which happens when its queue is removed.
     const last = this.#entries.get(target.name)
     if (last && insideOf(last.opened).isClosed) this.#entries.delete(target.name)
     const kept = checksStore ? undefined : this.#findOpen(target, action === 'push', creates)
@@ -99,7 +114,8 @@ export class StoreQueues {
     entry.users += 1
     void httpCall.finished.then(() => {
       entry.users -= 1
-      // The request was refused. Another process may still create the queue with another codec.
+      // Do not cache a queue that was never opened because the request was refused. Another process may still create it
+      // with a different codec.
       if (entry.users === 0 && !insideOf(entry.opened).isReady) this.#forget(name, entry)
     })
     return entry.opened
@@ -115,7 +131,8 @@ export class StoreQueues {
     const [meant, other] = namesOf(target)
     const entry = this.#entries.get(meant)
     const open = entry && insideOf(entry.opened)
-    // The store may have deleted an ephemeral queue, and its object would create it again.
+    // Reuse an ephemeral queue only if this request may create it. The store may have deleted it, and the object would
+    // recreate it.
     if (open?.isReady && (creates || !open.settings?.ephemeral)) return meant
     return isPush && other && this.#entries.get(other)?.hasPlainName ? other : undefined
   }
@@ -127,7 +144,8 @@ export class StoreQueues {
     }
     const names = namesOf(target)
     for (const name of names) if (await (isTopic(name) ? hasGroups : exists)(backend, name)) return withCodec(name)
-    // A topic without groups may have a codec. On SQLite that read would keep the name of a queue whose push is then refused.
+    // A topic without groups may already have a codec, so read it. Skip that read for a queue, because on SQLite it
+    // would register the name even if the push is then refused.
     if (creates) return isTopic(names[0]) ? withCodec(names[0]) : { name: names[0], codec: 'json' }
     const kind = target.name === target.queue ? 'queue' : 'topic'
     throw new Refusal('NOT_FOUND', `the store has no ${kind} ${describeValue(target.queue)}`)
@@ -144,7 +162,10 @@ export class StoreQueues {
     return { opened, users: 0 }
   }
 
-  /** A claim that a client holds outlives the object that has made it. */
+  /**
+   * Closes the least recently used idle queue if the cache is full. Claims that clients hold stay valid after their
+   * queue object closes.
+   */
   #makeRoom(): void {
     const { maxQueues } = this.options
     if (this.#entries.size < maxQueues) return

@@ -1,5 +1,6 @@
 /**
- * The version of the package. The build replaces this module by one with the finished text, so that it can be bundled.
+ * The version of the package, for the `about` route. The build replaces this module with a constant, so that the
+ * published code reads no file and can be bundled.
  */
 import { readFileSync } from 'node:fs'
 

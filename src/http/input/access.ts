@@ -1,15 +1,19 @@
 /**
- * Reads what a request wants to do, for `authorize`, and answers the questions of browsers.
+ * The first steps of handling a request, shared by `serve()` and `dashboard()`: matches the route, checks the method,
+ * builds the `Request` that `authorize` sees, and handles CORS.
  */
 import { TrieRouter } from 'hono/router/trie-router'
 import { getPathNoStrict, tryDecodeURIComponent } from 'hono/utils/url'
 import { Refusal } from '../errors.ts'
 import type { HttpCall } from '../http-call.ts'
 
-/** How long a browser may remember the answer to its preflight. */
+/** How long a browser may cache the response to a CORS preflight request. */
 const PREFLIGHT_SECONDS = '7200'
 
-/** Returns the function that finds the entry for a URL or a path, and decodes its `:name`. A last slash does not count. */
+/**
+ * Creates a router: a function that finds the entry for a URL or a path, and decodes its `:name`. A trailing slash is
+ * ignored.
+ */
 export function routerOf<T>(entries: readonly (readonly [path: string, entry: T])[]) {
   const router = new TrieRouter<T>()
   for (const [path, entry] of entries) router.add('ALL', path, entry)
@@ -19,7 +23,10 @@ export function routerOf<T>(entries: readonly (readonly [path: string, entry: T]
   }
 }
 
-/** HEAD may stand for GET, except where it would consume messages that the server never sends. */
+/**
+ * Refuses a request with the wrong HTTP method. HEAD is accepted for GET, unless the action claims messages, which a
+ * HEAD response would never deliver.
+ */
 export function checkMethod(
   { transport }: HttpCall,
   action: string,
@@ -34,31 +41,40 @@ export function groupOf({ url }: Request): string | undefined {
   return new URL(url).searchParams.get('group') ?? undefined
 }
 
-/** Returns the URL that `authorize` sees. A batch has that of its single route, so that a rule about that path guards both. */
+/**
+ * Returns the URL that `authorize` sees. For a batch route, `/batch` is removed, so that a rule about the single
+ * route's path covers both.
+ */
 export function guardedUrlOf(href: string, route: { readonly path: string }): string {
   if (!route.path.includes('/batch/')) return href
   const url = new URL(href)
-  // By its position, because a client may have escaped letters of `batch`.
+  // Remove the segment by position, because a client may have percent-encoded letters of `batch`.
   url.pathname = url.pathname.replace(/\/[^/]+(\/[^/]+\/?)$/, '$1')
   return url.href
 }
 
-/** Makes the request that `authorize` sees: without its body, and with the key of its query as a header. */
+/**
+ * Builds the `Request` that `authorize` sees. It has no body, and an `access_token` query parameter is copied to the
+ * `Authorization` header.
+ */
 export function requestOf({ url: href, method, headers: given }: Pick<Request, 'url' | 'method' | 'headers'>): Request {
   const url = new URL(href)
   checkEscapes(url)
-  // The error of `Request` would show the password.
+  // Refuse credentials in the URL here, because the error that `new Request()` throws would quote the password.
   if (url.username || url.password)
     throw new Refusal('INVALID_OPTION', 'send the user name and the password in a header, not in the URL')
   const request = new Request(href, { method, headers: [...given] })
   const { headers } = request
-  // A key has no spaces, so each was a `+` that the client has not escaped.
+  // A key contains no spaces, so each space was a `+` that the client did not percent-encode.
   const key = url.searchParams.get('access_token')?.replaceAll(' ', '+')
   if (key && !headers.has('authorization') && /^[!-~]+$/.test(key)) headers.set('authorization', `Bearer ${key}`)
   return request
 }
 
-/** Bytes that are no UTF-8 would become replacement characters, and two names one. A lone `%` stands for itself. */
+/**
+ * Refuses percent-encoded bytes that are not valid UTF-8, because two different names could decode to the same
+ * replacement characters. A lone `%` is taken literally.
+ */
 function checkEscapes({ pathname, search }: URL): void {
   try {
     decodeURIComponent((pathname + search).replace(/%(?![\da-f]{2})/gi, ''))
@@ -67,7 +83,10 @@ function checkEscapes({ pathname, search }: URL): void {
   }
 }
 
-/** Lets a page of an allowed origin read the response. Returns true if it has answered a preflight, which has no key. */
+/**
+ * Adds the CORS headers for an allowed origin. Returns `true` if it has responded to a preflight request, which carries
+ * no credentials and so skips `authorize`.
+ */
 export function allowOrigin({ transport, shared }: HttpCall): boolean {
   const { allowOrigins } = shared.options
   const { origin, 'access-control-request-headers': headers = '' } = transport.headers

@@ -1,5 +1,6 @@
 /**
- * Splits the JSON body of a request into its members, without rounding their numbers.
+ * Splits a JSON request body into its members for `arguments.ts`. The values stay JSON text, so that the numbers in a
+ * payload are not rounded.
  */
 
 import { Scanner } from '../../contract/codecs/exact-json.ts'
@@ -16,10 +17,10 @@ const BODY_MISTAKES: readonly Mistake[] = [
 /** The number of messages in one HTTP request to a `batch/` route. @limit HTTP */
 export const MAX_BATCH_MESSAGES = 100
 
-/** The value of each member of an object, without white space. */
+/** The members of a JSON object: each name with the JSON text of its value, without whitespace. */
 export type Members = Map<string, Buffer>
 
-/** An empty text and `null` have no members. */
+/** Returns the members of a JSON object. An empty body and `null` count as an empty object. */
 export function membersOf(text: string): Members {
   const scanner = scannerOf(text)
   return readObject(scanner, 'the body', (name) => scanner.copyValue(name))
@@ -57,7 +58,7 @@ function readMessages(scanner: Scanner): Members[] {
 
 function readObject<T>(scanner: Scanner, field: string, readValue: (name: string) => T): Map<string, T> {
   const members = new Map<string, T>()
-  // `readValue` takes the values, so this loop sees only names and the signs around them.
+  // `readValue` consumes the values, so this loop sees only property names and punctuation.
   for (let token = scanner.next(); token !== '}'; token = scanner.next()) {
     if (!token.startsWith('"')) continue
     const name: string = JSON.parse(token)
@@ -74,7 +75,10 @@ function scannerOf(text: string): Scanner {
   return new Scanner(text)
 }
 
-/** Shows no part of the text, because a body that is no JSON may be a form with a key in it. */
+/**
+ * Throws unless the text is a JSON object. The error quotes none of the text, because it may be a form that contains an
+ * access key.
+ */
 function checkSyntax(text: string): void {
   let problem = 'it is another kind of value'
   try {

@@ -1,22 +1,24 @@
 /**
- * A body that the application's own parser has read before us, as `express.json()` does. It has left a value, and no text.
+ * Recovers a request body that the application's own parser, such as `express.json()`, has already consumed. Often only
+ * the parsed value is left, so this file also detects numbers that parsing may have rounded.
  */
 import { asBuffer, Encoded, stringify } from '../../contract/codecs/codec.ts'
 import { describeValue, PayloadError } from '../../contract/errors/errors.ts'
 import { Refusal } from '../errors.ts'
 import type { Transport } from '../transport/transport.ts'
 
-/** A `number` keeps each literal of so many digits. */
+/** A JavaScript `number` represents every decimal literal of up to this many digits without loss. */
 const EXACT_DIGITS = 15
 const WAY_OUT = 'Mount the dashboard before the body parser'
 
-/** Returns the body, or the nearest text. */
+/** Returns the body as bytes. If only parsed JSON is left, it serialises that again. */
 export function restoreBody({ takenBody, headers }: Transport): Buffer {
   const value = takenBody?.value
   if (value instanceof Uint8Array) return asBuffer(value)
   if (typeof value === 'string') return Buffer.from(value)
   if (headers['content-length'] === '0') return Buffer.alloc(0)
-  // A parser of forms makes nonsense of JSON, and curl calls each body a form.
+  // Trust a parsed value only with a JSON content type. curl labels every body as a form by default, and a form parser
+  // garbles JSON.
   if (value === undefined || !/json/i.test(headers['content-type'] ?? ''))
     throw new Refusal(
       'UNSUPPORTED',
@@ -26,10 +28,11 @@ export function restoreBody({ takenBody, headers }: Transport): Buffer {
 }
 
 /**
- * Returns a check that throws if the parser may have rounded a number that we would store. `undefined` if no parser has run.
+ * Returns a function that throws if the application's parser may have rounded a number in a payload. Returns
+ * `undefined` if no parser has run.
  *
- * Only a literal of more than 15 digits can have been rounded. It had at most the digits that are left, and one more for each
- * byte by which the body has shrunk.
+ * Only a literal of more than 15 digits can be rounded. The original literal had at most the digits that remain, plus
+ * one for each byte by which the re-serialised body is shorter.
  */
 export function roundingCheckOf(transport: Transport): ((args: object, prefix: string) => void) | undefined {
   const { takenBody, headers } = transport
@@ -59,7 +62,10 @@ function numbersIn(json: string): string[] {
   )
 }
 
-/** A zero may have been `1e-400`, which is five bytes longer. */
+/**
+ * Counts the significant digits of a number. Zero is special, because it may be an underflow of `1e-400`, which is five
+ * bytes longer.
+ */
 function digitsOf(number: string): number {
   return number === '0' ? EXACT_DIGITS - 4 : number.replace(/e.*|\./g, '').replace(/^0+/, '').length
 }

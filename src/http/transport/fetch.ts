@@ -1,11 +1,15 @@
 /**
- * Answers a `Request` with a `Response`. Its body buffers nothing, so a chunk has left when the application's server reads it.
- * A `Response` gives no later sign, although the server may still hold the chunk in its own buffer.
+ * The `Transport` for the Fetch API, used by `dashboard().fetch`, `runEvents` and `messageEvents`. The response body is
+ * an unbuffered stream, and a chunk counts as sent when the application's server reads it. That server may still buffer
+ * the chunk, but a `Response` offers no later confirmation.
  */
 import type { UnderlyingDefaultSource } from 'node:stream/web'
 import type { Head, HeaderValues, Transport } from './transport.ts'
 
-/** The server takes a chunk whole, however slow its client is. So a large body goes out in parts of this size. */
+/**
+ * Large bodies are split into chunks of this size, because the server reads a whole chunk at once, however slow its
+ * client is.
+ */
 const CHUNK_BYTES = 65_536
 
 interface Chunk {
@@ -14,7 +18,10 @@ interface Chunk {
 }
 
 export class FetchTransport implements Transport {
-  /** A server may take the body of a `Response` for decoded, as after `fetch()`. Next.js drops the header and sends the bytes. */
+  /**
+   * Never compress, because a server may assume that a `Response` body is already decoded. Next.js drops
+   * `Content-Encoding` but sends the compressed bytes.
+   */
   readonly mayCompress = false
   readonly method: string
   readonly url: string
@@ -26,7 +33,7 @@ export class FetchTransport implements Transport {
   readonly #chunks: Chunk[] = []
   #status: number | undefined
   #body: ReadableStreamDefaultController<Uint8Array> | undefined
-  /** The reader of the body waits for a chunk. */
+  /** `true` while the reader of the body is waiting for a chunk. */
   #isWanted = false
   #isOver = false
   #stall: NodeJS.Timeout | undefined
@@ -36,13 +43,14 @@ export class FetchTransport implements Transport {
     this.method = request.method
     this.url = pathname + search
     this.headers = { host, ...Object.fromEntries(request.headers) }
-    // Kept, because the signal of a collected `Request` no longer follows the one that it was made with.
+    // Keep a reference, because once a `Request` is garbage-collected, its signal stops following the signal that it
+    // was created with.
     this.#request = request
     if (request.signal.aborted) this.#gone.abort()
     else request.signal.addEventListener('abort', this.#leave)
   }
 
-  /** Fulfils as soon as the status goes out. */
+  /** Resolves to the `Response` as soon as its status and headers are ready to be sent. */
   get response(): Promise<Response> {
     return this.#response.promise
   }
@@ -69,7 +77,8 @@ export class FetchTransport implements Transport {
       for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) onChunk(next.value)
     }
     readAll().then(onEnd, onEnd)
-    // A cancel would close the connection, and the client would not learn why we refuse its body.
+    // Release the reader instead of cancelling it. Cancelling would close the connection before the client learns why
+    // its body was refused.
     return () => reader?.releaseLock()
   }
 
@@ -105,7 +114,10 @@ export class FetchTransport implements Transport {
     this.#add([{ bytes }])
   }
 
-  /** Small bytes have a deadline too. An application may drop a `Response` unread, and no socket would report that. */
+  /**
+   * Resolves to `true` once the server has read the bytes. Even small writes time out, because an application may drop
+   * a `Response` unread without any notification.
+   */
   write(bytes: Buffer, stallMs: number): Promise<boolean> {
     return new Promise((resolve) => {
       const chunks: Chunk[] = []
@@ -147,7 +159,7 @@ export class FetchTransport implements Transport {
     this.#response.resolve(new Response(body, init))
   }
 
-  /** Returns false if the response is over. */
+  /** Queues chunks for the reader. Returns `false` if the response has already ended. */
   #add(chunks: readonly Chunk[]): boolean {
     this.flush()
     if (this.#isOver) return false
@@ -159,7 +171,7 @@ export class FetchTransport implements Transport {
   #passOn(): void {
     const chunk = this.#isWanted && !this.signal.aborted && this.#chunks.shift()
     if (!chunk) return
-    // First, because `enqueue` may call `pull` at once.
+    // Reset the flag first, because `enqueue` may call `pull` synchronously.
     this.#isWanted = false
     this.#body?.enqueue(chunk.bytes)
     chunk.onRead?.()

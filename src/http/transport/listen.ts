@@ -1,6 +1,6 @@
 /**
- * A server of our own. Unlike that of an application, it can refuse a body before the client sends it, and explain the errors
- * of Node's parser.
+ * Starts the Node HTTP server for `serve()` and `millrace serve`. Because Millrace owns this server, it can refuse a
+ * body before the client sends it (`Expect: 100-continue`), and explain errors of Node's HTTP parser.
  */
 
 import { once } from 'node:events'
@@ -10,12 +10,18 @@ import { rawAnswerTo, reportError } from '../errors.ts'
 import type { HttpOptions, HttpServer } from '../options.ts'
 import { awaitingContinue, type Listener } from './node.ts'
 
-/** A proxy must close first, or it sends a request into a closing connection. Google's load balancer waits 600 s. */
+/**
+ * The default idle timeout. It must exceed the proxy's, or the proxy may send a request on a closing connection.
+ * Google's load balancer waits 600 s.
+ */
 const KEEP_ALIVE_MS = 620_000
 
 export type Address = Pick<HttpOptions, 'host' | 'port' | 'keepAliveMs'>
 
-/** Fulfils when the server listens. `endAnswers` ends all requests, and fulfils when they have their answers. */
+/**
+ * Resolves when the server is listening. On close, the server calls `endAnswers`, which must abort all requests and
+ * wait for their responses.
+ */
 export async function listen(
   listener: Listener,
   endAnswers: () => Promise<void>,
@@ -54,7 +60,10 @@ function urlOf({ address, family, port }: AddressInfo): string {
   return `http://${family === 'IPv6' ? `[${address}]` : address}:${port}`
 }
 
-/** Node's own answer names no cause. None may cut into a response that has begun. */
+/**
+ * Responds to a malformed request with an explanation, which Node's default response lacks. It writes nothing if
+ * another response on the socket has started.
+ */
 function onUnreadable(error: Error, socket: Socket, responses: ReadonlySet<ServerResponse>): void {
   const hasBegun = [...responses].some((each) => each.socket === socket && each.headersSent)
   if (socket.writable && !hasBegun) socket.write(rawAnswerTo(error))

@@ -1,5 +1,6 @@
 /**
- * Writes to Node's own response, because only that says when the socket has the bytes.
+ * The `Transport` for `node:http`, used by `serve()` and `dashboard().listener`. It writes directly to Node's
+ * `ServerResponse`, because only that reports when the socket has accepted the bytes.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
@@ -10,18 +11,27 @@ import type { Head, HeaderValues, Transport } from './transport.ts'
 
 export type Listener = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
-/** Express, Connect and their body parsers add these. */
+/** A request with the properties that Express, Connect and their body parsers add. */
 type Incoming = IncomingMessage & { readonly originalUrl?: string; readonly rawBody?: unknown; readonly body?: unknown }
 
-/** An application of Hono replaces the global `Response`. The adapter would write one of that class, whatever its headers say. */
+/**
+ * Tells Hono's adapter that the response is already sent. It is a plain object, because a Hono application replaces the
+ * global `Response`, and the adapter would write an instance of that class regardless of its headers.
+ */
 const ALREADY_SENT = { headers: RESPONSE_ALREADY_SENT.headers } as Response
 
-/** The requests whose clients wait for `100 Continue`. Node has sent it to all others. */
+/**
+ * The requests whose clients are waiting for `100 Continue`. For all other requests, Node has already sent it where
+ * needed.
+ */
 export const awaitingContinue = new WeakSet<IncomingMessage>()
 
 const signals = new WeakMap<Socket, AbortSignal>()
 
-/** Makes a listener for Node's server. Hono's adapter checks the URL and the host, and drains a body that `answer` has left. */
+/**
+ * Creates a request listener for Node's server. Hono's adapter validates the URL and the host, and drains any body that
+ * `answer` has not read.
+ */
 export function listenerOf(answer: (request: Request, transport: NodeTransport) => Promise<void>): Listener {
   return getRequestListener(
     async (request, { incoming, outgoing }) => {
@@ -32,9 +42,12 @@ export function listenerOf(answer: (request: Request, transport: NodeTransport) 
   )
 }
 
-/** One signal for each connection, because a client may send many requests without waiting for the answers. */
+/**
+ * Returns a signal that aborts when the socket closes. Requests on one connection share it, because a client may
+ * pipeline many requests.
+ */
 function signalOf(socket: Socket): AbortSignal {
-  // A middleware before us may have taken its time.
+  // The client may already have disconnected while an earlier middleware was running.
   if (socket.destroyed || socket.readableEnded) return AbortSignal.abort()
   const known = signals.get(socket)
   if (known) return known
@@ -98,17 +111,20 @@ export class NodeTransport implements Transport {
     this.response.write(bytes)
   }
 
-  /** The bytes have left when the operating system has them all. Small ones need no room, so they may wait for ever. */
+  /**
+   * Resolves to `true` once the operating system has accepted all bytes. Small writes have no timeout, because they do
+   * not count towards `maxBufferedBytes`.
+   */
   write(bytes: Buffer, stallMs: number): Promise<boolean> {
     const { socket } = this.request
     const { timeout = 0 } = socket
     const isLarge = bytes.length > SMALL_BYTES
-    // Node cuts the connection when no byte has moved for so long.
+    // Node closes the connection if no byte moves for `stallMs`.
     if (isLarge) socket.setTimeout(stallMs)
     return new Promise((resolve) => {
       this.response.write(bytes, (error) => {
         if (isLarge) socket.setTimeout(timeout)
-        // Node may report no error for a write that the end of the socket has cut short.
+        // Check the socket too, because Node may report no error for a write that a disconnect has interrupted.
         resolve(!error && !socket.destroyed)
       })
     })

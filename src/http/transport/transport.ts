@@ -1,8 +1,9 @@
 /**
- * The little that an `HttpCall` needs of a server: `node.ts` has it from Node's request and response, `fetch.ts` from a `Request`.
+ * `Transport` is the minimal server interface that `HttpCall` uses to read a request and write a response. `node.ts`
+ * implements it for `node:http`, and `fetch.ts` for the Fetch API.
  */
 
-/** The path with its query, and the headers by their names in lower case. */
+/** The head of a request: its path with the query, and its headers with lower-case names. */
 export interface Head {
   readonly url: string
   readonly headers: Readonly<Record<string, string | undefined>>
@@ -12,27 +13,27 @@ export type HeaderValues = Readonly<Record<string, string | number>>
 
 export interface Transport extends Head {
   readonly method: string
-  /** Aborts when the client goes away. */
+  /** Aborts when the client disconnects. */
   readonly signal: AbortSignal
-  /** Set if the application has read the body before us. `value` is all that its parser has left. */
+  /** Present if the application has already read the request body. `value` is what its body parser produced. */
   readonly takenBody: { readonly value: unknown } | undefined
-  /** A compressed body reaches the client together with its `Content-Encoding`. */
+  /** `true` if a compressed body reaches the client with its `Content-Encoding` header intact. */
   readonly mayCompress: boolean
-  /** The status is set. */
+  /** `true` once the response status has been set. */
   readonly hasBegun: boolean
-  /** Bytes of the response wait for the client. */
+  /** `true` while earlier bytes of the response are still waiting to be sent. */
   readonly isFull: boolean
-  /** Passes each chunk of the body on, until the returned function is called. */
+  /** Calls `onChunk` for each chunk of the request body. Returns a function that stops reading. */
   read(onChunk: (chunk: Uint8Array) => void, onEnd: (error?: unknown) => void): () => void
   setHeader(name: string, value: string | number): void
-  /** Sets the status. It goes out with the first bytes, or at `flush`. */
+  /** Sets the status and headers. They are sent with the first bytes of the body, or by `flush`. */
   begin(status: number, headers?: HeaderValues): void
   flush(): void
-  /** Writes a few bytes whose loss does no harm. */
+  /** Writes a few bytes without waiting for confirmation, such as a heartbeat. */
   send(bytes: Buffer): void
-  /** Fulfils with true when the bytes have left for the client. Gives up when none has moved for `stallMs`. */
+  /** Resolves to `true` once the bytes are sent, or to `false` if no byte has moved for `stallMs`. */
   write(bytes: Buffer, stallMs: number): Promise<boolean>
   end(bytes?: Buffer): void
-  /** Ends the response so that the client sees that it is not whole. */
+  /** Aborts the response, so that the client can tell that it is incomplete. */
   cut(): void
 }

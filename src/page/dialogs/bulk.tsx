@@ -1,5 +1,6 @@
 /**
- * Requeues, sends back or purges all dead letters that match:
+ * The dialog that requeues, sends back or purges all matching dead letters. It counts them first, so that the user
+ * confirms an exact number. Its phases are:
  *
  *   counting ──▶ counted ──confirm──▶ working ──▶ done, stopped or failed
  *       └──▶ failed
@@ -45,7 +46,7 @@ interface Job {
   queue: string
   verb: keyof typeof VERBS
   selection: RoutedSelection
-  /** The queues whose dead letters the view shows too, and which the job leaves alone. */
+  /** Other queues whose dead letters the view also shows, but which this action does not touch. */
   others?: readonly string[] | undefined
 }
 

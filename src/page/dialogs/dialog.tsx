@@ -1,3 +1,5 @@
+/** The modal `Dialog` component on which all of the dashboard's dialogs are built. */
+
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Button, isRepeat, submitting } from '../parts/controls.tsx'
@@ -6,24 +8,24 @@ import { unfinished } from '../state/live.ts'
 import { closeDialog } from '../state/overlays.ts'
 import { useTally } from '../state/use-answer.ts'
 
-/** The question before Escape closes a dialog that holds work, and the words of its two buttons. */
+/** The question to ask before closing a dialog with unsaved work, and the labels of its two buttons. */
 export type Loss = readonly [question: string, stay: string, leave: string]
 
 export const EDIT: Loss = ['Discard what you have typed?', 'Keep editing', 'Discard']
 
 interface DialogProps {
   title: string
-  /** The first is the harmless one, and gets the focus unless the dialog has a field. */
+  /** The dialog's buttons. Put the harmless one first, because it gets the focus unless the dialog has an input. */
   buttons: ComponentChildren
-  /** While it is given, Escape and a reload ask first. */
+  /** Set this while the dialog has unsaved work. Escape and a page reload then ask for confirmation. */
   loss?: Loss | false
-  /** The user has chosen to lose the work. */
+  /** Called when the user chooses to discard the unsaved work. */
   onDiscard?: () => void
   onSubmit: () => unknown
   children: ComponentChildren
 }
 
-/** A modal form. The browser keeps the focus in it, closes it on Escape, and gives the focus back. */
+/** A modal form in a native `<dialog>`, so the browser traps the focus, closes it on Escape, and restores the focus. */
 export function Dialog({ title, buttons, loss, onDiscard, onSubmit, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null)
   const [isAsking, setAsking] = useState(false)
@@ -38,7 +40,7 @@ export function Dialog({ title, buttons, loss, onDiscard, onSubmit, children }: 
       dialog?.close()
     }
   }, [])
-  // The next phase of a dialog may remove the button that had the focus.
+  // Refocus a button if the dialog's new content has removed the focused element.
   useLayoutEffect(() => {
     if (!element.current?.matches(':focus-within')) element.current?.querySelector('button')?.focus()
   }, [title, isAsking])
@@ -57,7 +59,7 @@ export function Dialog({ title, buttons, loss, onDiscard, onSubmit, children }: 
     event.stopPropagation()
   }
   return (
-    // A browser lets a page stop only the first `cancel`, so the key itself is stopped too.
+    // Intercept the Escape key too, because browsers let a page prevent only the first `cancel` event.
     <dialog
       ref={element}
       class="dialog"

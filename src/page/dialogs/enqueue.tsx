@@ -1,4 +1,4 @@
-/** Sends a new message to a queue. */
+/** The "Send a message" dialog, which enqueues a JSON payload. The queue view opens it. */
 import { useState } from 'preact/hooks'
 import type { Enqueued } from '../../contract/api/queue.ts'
 import { Button } from '../parts/controls.tsx'
@@ -13,23 +13,26 @@ import { queueTitle, quoted, quotedInFull } from '../text/names.ts'
 import { Dialog, EDIT } from './dialog.tsx'
 import { useSubmit } from './submit.tsx'
 
-/** A push would otherwise bring back a queue that was removed while the dialog stood open. */
+/** Makes the push fail if the queue was removed while the dialog was open, instead of recreating the queue. */
 const ONLY_IF_IT_EXISTS = { 'if-match': '*' }
 
-/** By queue. What was typed outlasts its dialog, until it is sent or discarded. */
+/** The unsent input for each queue. It survives closing the dialog, until it is sent or discarded. */
 const drafts = new Map<string, ReturnType<typeof newDraft>>()
 
 export function askForMessage(queue: string): void {
   dialog.value = <EnqueueDialog queue={queue} />
 }
 
-/** `crypto.randomUUID` is missing on a page without TLS. */
+/** Generates a message id. It avoids `crypto.randomUUID`, which is unavailable on pages without HTTPS. */
 function randomId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(10))
   return `manual-${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`
 }
 
-/** `tries` has an id for each message that the draft has been. So a try whose answer was lost stores no second message, and hides no other. */
+/**
+ * Creates an empty form. `tries` maps the content of each unconfirmed request to the id that it used. Resending the
+ * same content then cannot create a duplicate, while edited content gets a new id.
+ */
 function newDraft() {
   return { tries: new Map<string, string>(), payload: '', id: '', key: '', priority: '', delay: '' }
 }
@@ -67,7 +70,8 @@ function EnqueueDialog({ queue }: { queue: string }) {
         throw error
       },
     )
-    // Only a random id proves that the duplicate is an earlier try. Any other message may have a typed id.
+    // A duplicate of a generated id must be an earlier request of this dialog. An id that the user typed may belong to
+    // any message.
     if (status === 'duplicate' && typedId) return describeDuplicate(id, [...tries.values()].includes(id))
     notify(
       status === 'duplicate'

@@ -1,4 +1,7 @@
-/** Sends one routed letter back, or repairs the payload of one dead letter. */
+/**
+ * The dialog that sends one routed dead letter back to its original queue, or edits a dead letter's payload and
+ * requeues it. The message view opens it.
+ */
 import { useState } from 'preact/hooks'
 import { isTransformed } from '../../contract/reserved/origin.ts'
 import type { Content, DeadStep, Message } from '../../http/dashboard/answers.ts'
@@ -17,27 +20,30 @@ import { Dialog, EDIT } from './dialog.tsx'
 import { useSubmit } from './submit.tsx'
 
 interface Letter {
-  /** The queue that holds the letter, and its id there. */
+  /** The queue that currently holds the dead letter. `id` is its id in that queue. */
   queue: string
   id: string
-  /** Without an origin, the letter stays in its queue. */
+  /** Where a routed dead letter failed. Without an origin, it is requeued in `queue`. */
   origin: Message['origin']
   /** The payload that the user may edit. */
   payload?: Content
   headers?: Message['headers']
-  /** When the letter that the user sees has died. */
+  /** When the displayed message was dead-lettered. A later dead letter with the same id is not changed. */
   diedUntil: number | undefined
   isHomeGone?: true | undefined
 }
 
-/** An edit outlasts its dialog, until it is saved or discarded. If the letter has died again, only a new dialog can save it. */
+/**
+ * The unsaved payload edit. It survives closing the dialog, because if the message has been dead-lettered again, only a
+ * newly opened dialog can save it.
+ */
 let draft: { readonly letter: string; readonly text: string | undefined } | undefined
 
 export function confirmLetter(letter: Letter): void {
   dialog.value = <LetterDialog {...letter} />
 }
 
-/** Names both queues in full. The target comes from a header, so the user must confirm it. */
+/** Shows the full names of both queues. The target comes from a message header, so the user must check it. */
 export function Way({ from, to }: Record<'from' | 'to', string>) {
   return <Facts facts={Object.entries({ 'From queue': queueTitle(from), 'To queue': queueTitle(to) })} />
 }
@@ -111,7 +117,7 @@ function LetterDialog(letter: Letter) {
   )
 }
 
-/** Warns if the editor may not begin with the payload that the first queue had stored. */
+/** Returns a warning if the payload in the editor may differ from the payload that the original queue had stored. */
 function findDoubt({ origin, payload, headers }: Letter): string | undefined {
   const advice = 'Write the payload as its producer would enqueue it.'
   if (isTransformed({ headers })) return `A schema or a codec has changed this payload. ${advice}`
@@ -123,7 +129,7 @@ function editable({ format, text }: Content): string {
   return format === 'json' ? layOut(text).reduce((all, token) => all + token.text, '') : text
 }
 
-/** Fulfils with the reason if the letter stays. */
+/** Requeues or sends back the dead letter. Resolves to the reason if it could not, and otherwise to `undefined`. */
 async function requeue(
   { queue, id, origin, diedUntil, isHomeGone }: Letter,
   json: string | undefined,

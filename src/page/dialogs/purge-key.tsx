@@ -1,5 +1,6 @@
 /**
- * Asks before the purge of a key. The list of failing keys leaves out the messages that are planned for later, so this dialog counts anew.
+ * The confirmation dialog for purging the messages of one key. It counts them itself, because the list of failing keys
+ * omits messages that are scheduled for later.
  */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { KeyCount } from '../../http/dashboard/answers.ts'
@@ -25,7 +26,10 @@ export function confirmPurgeKey(queue: string, key: string): void {
   dialog.value = <PurgeKeyDialog queue={queue} name={key} />
 }
 
-/** Reports when the count has ended, and meanwhile if the queue is long. */
+/**
+ * Counts the key's ready and delayed messages. It calls `report` with partial counts for a long queue, and with the
+ * final count or the error.
+ */
 async function countKey(
   queue: string,
   key: string,
@@ -50,7 +54,9 @@ async function countKey(
   }
 }
 
-/** The operator may also purge during a long count, or after `authorize` has refused the count. */
+/**
+ * The dialog also offers the purge while a long count is still running, and after `authorize` has refused the count.
+ */
 function PurgeKeyDialog({ queue, name }: { queue: string; name: string }) {
   const [tally, setTally] = useState<Tally>()
   useLayoutEffect(() => {

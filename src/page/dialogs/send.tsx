@@ -1,3 +1,5 @@
+/** The "Send a value" dialog, for a workflow run that waits in `run.waitFor()` or `run.receive()`. */
+
 import { useState } from 'preact/hooks'
 import type { ValueAction } from '../../contract/monitoring/finding.ts'
 import type { RunDetail } from '../../http/dashboard/answers.ts'
@@ -14,7 +16,7 @@ import { Dialog } from './dialog.tsx'
 import { useSubmit } from './submit.tsx'
 
 const NO_DRAFT = { wait: '', text: '' }
-/** The last text outlasts its dialog until it is sent. Otherwise a look at the run would lose it. */
+/** The unsent input. It survives closing the dialog, so that the user can look at the run and come back. */
 let draft = NO_DRAFT
 
 /** Asks for the value that a run waits for, and sends it. */
@@ -83,7 +85,10 @@ function SendDialog(action: ValueAction) {
   )
 }
 
-/** Says all that the store knows of a wait. The type of its value stands only in the code of the workflow. */
+/**
+ * Shows the run, the value's name and the timeout of the wait. The expected type cannot be shown, because only the
+ * workflow's code knows it.
+ */
 function Wait({ verb, workflow, id, instance, step: stepName, names }: ValueAction) {
   const { data } = useAnswer<RunDetail>(urlOf(['workflows', workflow, 'run'], { id }))
   const isReplaced = data !== undefined && data.status.instance !== instance

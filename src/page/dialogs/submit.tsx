@@ -1,4 +1,7 @@
-/** The submit of a dialog with fields. After a refusal the dialog stays open, so the typed text is not lost. */
+/**
+ * The `useSubmit` hook for dialogs with input fields. After a failed request the dialog stays open, so the user's input
+ * is not lost.
+ */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Text } from '../parts/text.tsx'
@@ -10,12 +13,15 @@ import { closeDialog, dialog, notify } from '../state/overlays.ts'
 interface Submit {
   readonly onSubmit: () => Promise<void>
   readonly isBusy: boolean
-  /** Shows the last refusal. */
+  /** The element that shows why the last submit failed, or `false`. */
   readonly problem: JSX.Element | false
   readonly onEdit: () => void
 }
 
-/** `change` resolves to the reason why nothing has changed, or else reports its success itself. */
+/**
+ * Runs `change` on submit. `change` resolves to an error text to show, or to `undefined` after it has reported its own
+ * success, which closes the dialog.
+ */
 export function useSubmit(change: () => Promise<string | undefined>): Submit {
   const [reason, setReason] = useState<string>()
   const [isBusy, setBusy] = useState(false)

@@ -1,4 +1,7 @@
-/** A chart over time. uPlot draws on a canvas, so the legend is ours: it is text, and it holds the colours of the theme. */
+/**
+ * The time-series chart of the queue view, drawn by uPlot on a canvas. The legend is rendered as HTML, so that it is
+ * real text, and the chart reads the theme's colours from it.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import UPlot from 'uplot'
 import { isDark } from '../state/theme.ts'
@@ -6,13 +9,13 @@ import { timeOfDay } from '../text/format.ts'
 import { Card } from './layout.tsx'
 
 const HEIGHT = 148
-/** The least time that a chart spans. */
+/** The minimum time range of the x axis. */
 const MIN_SPAN_MS = 60_000
 const TIME_INCREMENTS = [15, 30, 60, 120, 300, 600, 900, 1800].map((seconds) => seconds * 1000)
 
 export interface Line {
   readonly title: string
-  /** The class that gives it its colour. */
+  /** The CSS class that sets the line's colour. */
   readonly look: string
   readonly values: readonly (number | null)[]
   readonly isDashed?: boolean
@@ -21,9 +24,9 @@ export interface Line {
 export interface Scale {
   readonly format: (value: number) => string
   readonly formatTick: (value: number) => string
-  /** The distances that two ticks may have. The first is also the least height of the scale. */
+  /** The allowed distances between ticks on the y axis. The first is also the axis's minimum range. */
   readonly increments: readonly number[]
-  /** The value for the legend while the user points at no sample. Default: the last. */
+  /** Computes the legend's value while the pointer is not over a sample. Default: the last value. */
   readonly latest?: (values: Line['values']) => number | undefined
 }
 
@@ -40,7 +43,8 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
   const [pointed, setPointed] = useState<number>()
   const theme = isDark.value
 
-  // The lines and the scale of a chart never change, only their values.
+  // Rebuild the chart only when the theme changes. Its lines and its scale are constant, and the next effect updates
+  // the values.
   useLayoutEffect(() => {
     const figure = frame.current as HTMLElement
     const canvas = figure.querySelector('.chart-canvas') as HTMLElement
@@ -81,7 +85,10 @@ export function Chart({ title, at, lines, scale }: ChartProps) {
   )
 }
 
-/** A line that is always zero would only cover the axis and the first line. */
+/**
+ * Returns the values to draw. A secondary line that is always zero is hidden, because it would only cover the axis and
+ * the first line.
+ */
 function drawnValues({ values }: Line, index: number): (number | null)[] {
   return index === 0 || values.some(Boolean) ? [...values] : values.map(() => null)
 }

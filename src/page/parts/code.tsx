@@ -1,4 +1,4 @@
-/** Payloads, results and stacks. */
+/** Components that display payloads, results and stack traces as code blocks. */
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import type { Content } from '../../http/dashboard/answers.ts'
@@ -7,7 +7,7 @@ import { layOut } from '../text/json.ts'
 import { ownFramesOf } from '../text/stack.ts'
 import { withLines } from './text.tsx'
 
-/** Each coloured token is an element. A longer text stays plain, so the view stays quick. */
+/** JSON with more tokens is shown without highlighting, because each coloured token is a DOM element. */
 const MAX_COLOURED_TOKENS = 5000
 
 export function Code({ text, isJson }: { text: string; isJson?: boolean }): JSX.Element {
@@ -20,7 +20,10 @@ export function Code({ text, isJson }: { text: string; isJson?: boolean }): JSX.
   )
 }
 
-/** Shows the frames of the user's code. Those of Millrace and Node would fill the screen of a phone, so they are folded. */
+/**
+ * Shows the stack frames of the user's code. The frames of Millrace and Node are collapsed, because they would fill a
+ * phone's screen.
+ */
 export function Stack({ stack }: { stack: string }): JSX.Element {
   const own = ownFramesOf(stack).join('\n')
   return (

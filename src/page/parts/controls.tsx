@@ -1,4 +1,4 @@
-/** Buttons, tabs and fields. */
+/** The buttons, tabs and search field that the dashboard's views share. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { useAbout } from '../state/about.ts'
@@ -11,10 +11,16 @@ interface ButtonProps {
   children: ComponentChildren
 }
 
-/** A button that has made a change stays busy so long. Its label may be another one by then, as "Resume" after "Pause". */
+/**
+ * The minimum time for which an action button stays busy. Its label may change, as from "Pause" to "Resume", so a quick
+ * second click could undo the first.
+ */
 const SETTLE_MS = 1000
 
-/** Ignores clicks until the promise of the last one has settled. It is never `disabled`, which would drop the focus. */
+/**
+ * A button that ignores clicks while the promise of its last click is pending. It uses `aria-disabled`, because
+ * `disabled` would drop the focus.
+ */
 export function Button({ icon, look, onClick, children, isChange }: ButtonProps & { isChange?: true }) {
   const [isBusy, setBusy] = useState(false)
   const press = async (event: MouseEvent) => {
@@ -33,12 +39,15 @@ export function Button({ icon, look, onClick, children, isChange }: ButtonProps 
   )
 }
 
-/** A button that changes the store, by a function of `state/actions.ts` or of a dialog. A read-only dashboard has none. */
+/** A button for an action that changes the store. It renders nothing in a read-only dashboard. */
 export function Action(props: ButtonProps) {
   return useAbout().isReadOnly ? null : <Button {...props} isChange />
 }
 
-/** The second click of a double click may meet another button, or a dialog that the first has opened. */
+/**
+ * Whether a click is the second of a double click. That click could hit another button, or a dialog that the first
+ * click opened.
+ */
 export function isRepeat({ detail }: MouseEvent): boolean {
   return detail > 1
 }
@@ -81,7 +90,10 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
 interface SearchProps {
   label: string
   value?: string | undefined
-  /** With a button, the field waits for Enter. Without one, it reports each letter. */
+  /**
+   * The label of a submit button. With it, the field searches on Enter or a click. Without it, the field searches on
+   * every keystroke.
+   */
   button?: string
   onSearch: (text: string) => void
 }
@@ -111,7 +123,7 @@ export function SearchField({ label, value = '', button, onSearch }: SearchProps
   )
 }
 
-/** Keeps a form from loading another page. */
+/** Wraps a submit handler so that the browser does not navigate. */
 export function submitting(onSubmit: () => unknown): (event: Event) => void {
   return (event) => {
     event.preventDefault()

@@ -3,7 +3,7 @@ import type { QueueHistory } from '../../http/dashboard/answers.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { urlOf } from '../text/address.ts'
 
-/** Warns in a dialog that its new message may delete another. */
+/** Warns in a dialog that enqueuing may delete an old message, if the queue has `whenFull: 'dropOldest'`. */
 export function DropWarning({ queue }: { queue: string }): JSX.Element | null {
   const { data } = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']))
   if (data?.settings.limits.whenFull !== 'dropOldest') return null

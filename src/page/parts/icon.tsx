@@ -1,4 +1,7 @@
-/** The icons, each one path on a grid of 16. The shapes of the tones differ, so they can be told apart without colour. */
+/**
+ * The dashboard's icons, each one SVG path on a 16 × 16 grid. The status icons have different shapes, so they can be
+ * told apart without colour.
+ */
 const CIRCLE = 'M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5Z'
 
 const PATHS = {

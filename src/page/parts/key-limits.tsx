@@ -1,4 +1,7 @@
-/** The keys of a queue or a workflow that have limits of their own. Shows nothing if there is no such key. */
+/**
+ * The card in the queue and workflow views that lists the keys with their own limits. It renders nothing if there are
+ * none.
+ */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { KeyLimits } from '../../contract/driver/driver.ts'

@@ -1,15 +1,15 @@
-/** The frame of a view: its heading, its cards, and lists of facts. */
+/** The layout components of the dashboard's views: the heading, cards, and lists of labelled values. */
 import type { ComponentChildren } from 'preact'
 import { useId, useLayoutEffect } from 'preact/hooks'
 import { escaped } from '../../contract/text/safe-text.ts'
 import { Text } from './text.tsx'
 
-/** A longer name gets smaller type. Otherwise it would fill the screen of a phone. */
+/** Titles longer than this get a smaller font, so that they do not fill a phone's screen. */
 const LONG_TITLE = 48
 
 interface HeadingProps {
   title: string
-  /** The views above this one, the highest first. */
+  /** The breadcrumbs: the parent views, outermost first. */
   trail?: readonly (readonly [title: string, href: string])[]
   badge?: ComponentChildren
   summary?: ComponentChildren
@@ -71,7 +71,7 @@ export function Card({ title, hint, tools, class: look = '', children }: CardPro
 
 export type Fact = readonly [name: string, value: ComponentChildren]
 
-/** Leaves out the facts that have no value. Shows each string as users' text. */
+/** A list of labelled values. It omits `undefined` values, and escapes strings as untrusted text. */
 export function Facts({ facts }: { facts: readonly Fact[] }) {
   return (
     <dl class="facts">

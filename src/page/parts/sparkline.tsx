@@ -3,7 +3,10 @@ import { rate } from '../text/format.ts'
 const WIDTH = 120
 const HEIGHT = 24
 
-/** Arrivals against finishes, on one scale. It is plain SVG, because a hundred canvases would be slow. */
+/**
+ * A small chart of a queue's arrival and finish rates, for the overview. It is plain SVG, because a hundred canvases
+ * would be slow.
+ */
 export function Sparkline(rates: Record<'arrivals' | 'finishes', readonly number[]>) {
   const [arrivals, finishes] = [smoothed(rates.arrivals), smoothed(rates.finishes)]
   const top = Math.max(...arrivals, ...finishes)
@@ -32,7 +35,9 @@ function pointsOf(rates: readonly number[], top: number): string {
   return values.map(point).join(' ')
 }
 
-/** A slow queue has one message in one sample and none in the next. The mean of five samples shows its trend instead. */
+/**
+ * Returns a moving average over five samples, because a slow queue has a message in one sample and none in the next.
+ */
 function smoothed(rates: readonly number[]): number[] {
   return rates.map((_, index) => {
     const near = rates.slice(Math.max(0, index - 2), index + 3)

@@ -1,4 +1,7 @@
-/** The states of a view without fresh data: loading, empty, not found, refused, and down. */
+/**
+ * Components for a view that has no fresh data to show: loading, empty, not found, access denied, and server or store
+ * down.
+ */
 import type { ComponentChildren } from 'preact'
 import type { RequestError } from '../state/api.ts'
 import { readAgain } from '../state/live.ts'
@@ -33,11 +36,11 @@ export function Empty({ icon, tone = 'idle', title, action, children }: EmptyPro
 }
 
 interface NoneFoundProps extends EmptyProps {
-  /** A sentence that names the part which the view has not read. */
+  /** If the search was incomplete, a sentence that says what was not read. */
   gap: string | false | undefined
 }
 
-/** Says that there is none of something. A view that has not read all never says so: it says what it has left out. */
+/** The empty state of a list. If the view has not read everything, it says "None found so far" and what it left out. */
 export function NoneFound({ gap, ...whole }: NoneFoundProps) {
   if (!gap) return <Empty {...whole} />
   return (
@@ -49,12 +52,15 @@ export function NoneFound({ gap, ...whole }: NoneFoundProps) {
 
 interface LoadedProps<T> {
   answer: Answer<T>
-  /** The answer fills a card of a view whose own answer reports an outage. */
+  /** Set this if the data fills only one card, in a view that already reports outages itself. */
   isPart?: boolean
   children: (data: T, steady: T) => ComponentChildren
 }
 
-/** Shows an answer, or why there is none. During an outage it keeps the last answer, and marks it as old. */
+/**
+ * Renders a request's data, or a loading or error state. During an outage it keeps showing the last data, marked as
+ * old.
+ */
 export function Loaded<T>({ answer: { data, steady, at, error, isStale }, isPart, children }: LoadedProps<T>) {
   if (data === undefined) {
     return <div class={isPart ? undefined : 'card'}>{error ? <Problem error={error} /> : <Loading />}</div>

@@ -1,8 +1,13 @@
+/** The generic `Table` component that the dashboard's lists of messages, runs, keys and schedules use. */
+
 import type { ComponentChildren } from 'preact'
 
 export interface Column<Row> {
   title: string
-  /** Columns have fixed widths, so new values move nothing. The columns without a width share the rest. */
+  /**
+   * The fixed width of the column, so that new values do not shift the layout. Columns without a width share the
+   * remaining space.
+   */
   width?: 'narrow' | 'medium' | 'wide' | 'widest'
   look?: 'number' | 'actions'
   cell: (row: Row) => ComponentChildren
@@ -10,13 +15,13 @@ export interface Column<Row> {
 
 interface TableProps<Row> {
   label: string
-  /** The first names the row. */
+  /** The columns, of which the first is the row header. `false` entries are skipped. */
   columns: readonly (Column<Row> | false)[]
   rows: readonly Row[]
   keyOf: (row: Row) => string
 }
 
-/** On a phone each row becomes a block, and each cell shows the title of its column. */
+/** A responsive table. On a phone each row becomes a block, and each cell shows its column's title. */
 export function Table<Row>({ label, columns, rows, keyOf }: TableProps<Row>) {
   const shown = columns.filter((column) => column !== false)
   return (

@@ -1,4 +1,4 @@
-/** Small pieces of text: users' text, numbers, instants and badges. */
+/** Small inline components for untrusted text, numbers, times and badges, which all views use. */
 import { escaped } from '../../contract/text/safe-text.ts'
 import { serverNow } from '../state/api.ts'
 import { isPaused, pausedAt, ticks } from '../state/live.ts'
@@ -7,12 +7,14 @@ import { count, dateAndTime, duration, isDate, relative } from '../text/format.t
 import type { Label } from '../text/labels.ts'
 import { Icon } from './icon.tsx'
 
-/** Users' text. Its control characters show as escapes, and its direction does not reach the text around it. */
+/**
+ * Renders untrusted text. Control characters appear as escapes, and right-to-left text cannot affect its surroundings.
+ */
 export function Text({ children }: { children: string }) {
   return <bdi>{escaped(children)}</bdi>
 }
 
-/** A link whose text is a name or an id. Its cell may cut the text, so the tooltip has all of it. */
+/** A link whose text is a name or an id. A table cell may truncate it, so the tooltip has the full text. */
 export function NameLink({ href, name, isId }: { href: string; name: string; isId?: boolean }) {
   return (
     <a class={isId ? 'mono' : undefined} href={href} title={escaped(name)}>
@@ -21,7 +23,7 @@ export function NameLink({ href, name, isId }: { href: string; name: string; isI
   )
 }
 
-/** One line of users' text. Its cell cuts it. */
+/** One line of untrusted text in a table cell, with the full text as its tooltip. */
 export function Snippet({ text }: { text: string | undefined }) {
   if (text === undefined) return <None />
   return (
@@ -31,17 +33,17 @@ export function Snippet({ text }: { text: string | undefined }) {
   )
 }
 
-/** As `escaped`, but keeps line breaks and tabs. */
+/** Escapes control characters like `escaped`, but keeps line breaks and tabs. */
 export function withLines(text: string): string {
   return text.replaceAll('\r\n', '\n').replace(/[^\n\t]+/g, escaped)
 }
 
-/** A zero is quiet, so the eye finds the other numbers. */
+/** Renders a number. Zero is dimmed, so that other numbers stand out. */
 export function Count({ value }: { value: number }) {
   return <span class={value === 0 ? 'zero' : undefined}>{count(value)}</span>
 }
 
-/** With `isCut`, the queue may have more dead letters. */
+/** Renders a count of dead letters as a link. With `isCut`, the count is a lower bound, and gets a `+`. */
 export function DeadCount({ queue, value, isCut }: { queue: string; value: number; isCut: boolean }) {
   if (value === 0) return <Count value={0} />
   return <a href={links.deadLetters(queue)}>{count(value) + (isCut ? '+' : '')}</a>
@@ -56,13 +58,13 @@ export function None() {
 }
 
 function useNow(): number {
-  // The read makes the component render again at each tick.
+  // Reading the signal subscribes the component, so that it re-renders at each tick.
   void ticks.value
   const frozen = pausedAt.value
   return isPaused.value ? frozen : serverNow()
 }
 
-/** `3 min ago`, or `in 3 min`. It counts from the present, unless `from` names another instant. */
+/** Renders a relative time such as `3 min ago` or `in 3 min`, measured from `from` or else from now. */
 export function When({ at, from }: { at: number | undefined; from?: number }) {
   const now = useNow()
   if (at === undefined) return <None />
@@ -73,7 +75,7 @@ export function When({ at, from }: { at: number | undefined; from?: number }) {
   )
 }
 
-/** As `When`, with the date below it. */
+/** Renders a relative time like `When`, with the full date below it. */
 export function Instant(props: { at: number; from?: number }) {
   return (
     <>

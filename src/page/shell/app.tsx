@@ -1,3 +1,8 @@
+/**
+ * The root component of the dashboard, which `main.tsx` renders. It shows the top bar, the login form or the current
+ * view, and the dialogs and notices.
+ */
+
 import type { ComponentChildren } from 'preact'
 import { useErrorBoundary, useLayoutEffect, useRef } from 'preact/hooks'
 import type { About } from '../../http/dashboard/answers.ts'
@@ -17,7 +22,8 @@ import { viewAt } from './routes.tsx'
 import { TopBar } from './top-bar.tsx'
 
 export function App() {
-  // A refusal of one queue may be the host's own rule. Only a refusal of `about` means that the key is wrong.
+  // Recheck `about` after each refused request. `authorize` may deny a single queue, so only a refusal of `about`
+  // proves that the key is wrong.
   const about = useAnswer<About>('about', 'once', refusals.value)
   const current = address.value
   const { section, view } = viewAt(current)
@@ -46,7 +52,10 @@ export function App() {
   )
 }
 
-/** A screen reader then says where a link has led, and the Tab key goes on from there. */
+/**
+ * Moves the focus to the heading after navigation, so that a screen reader announces the new view, and Tab continues
+ * from there.
+ */
 function useFocusOnHeading(href: string): void {
   const shown = useRef(href)
   useLayoutEffect(() => {
@@ -57,7 +66,9 @@ function useFocusOnHeading(href: string): void {
   }, [href])
 }
 
-/** A change often removes the button that has made it. The focus would then fall to the body. */
+/**
+ * Moves the focus to the heading if the focused element is removed, which often happens to a button after its action.
+ */
 function keepFocusInView(): () => void {
   let focused: EventTarget | null = null
   const remember = ({ target }: Event) => {
@@ -78,7 +89,7 @@ function focusHeading(): void {
   document.querySelector('h1')?.focus({ preventScroll: true })
 }
 
-/** A view that throws must not leave its last numbers on the screen, where they would look live. */
+/** An error boundary that replaces a crashed view, so that its last numbers do not stay on screen and look live. */
 function Boundary({ children }: { children: ComponentChildren }) {
   const [error] = useErrorBoundary((thrown) => reportError(thrown))
   if (!error) return children

@@ -5,7 +5,10 @@ import { readAgain } from '../state/live.ts'
 import { key } from '../state/navigation.ts'
 import { keyIn } from '../text/address.ts'
 
-/** Asks for the key after the server has refused the present one. The address stays, so the view that the user wanted follows. */
+/**
+ * The login form, shown after the server has refused the access key. The URL is kept, so the requested view opens
+ * afterwards.
+ */
 export function KeyForm() {
   const field = useRef<HTMLInputElement>(null)
   const isWrong = key.value !== ''
@@ -15,7 +18,7 @@ export function KeyForm() {
   }, [])
   const onSubmit = () => {
     const text = field.current?.value.trim() ?? ''
-    // People paste the whole address that the command has printed.
+    // Also accept the whole URL that `millrace serve` prints, because people paste that.
     key.value = keyIn(text.replace(/^[^#]*/, '')) ?? text
     readAgain()
   }

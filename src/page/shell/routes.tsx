@@ -1,4 +1,7 @@
-/** The view for each address. `links` in text/address.ts writes the same addresses. */
+/**
+ * The dashboard's router, which `app.tsx` calls: maps the URL fragment to a view. `links` in `text/address.ts` builds
+ * the same URLs.
+ */
 import type { ComponentChildren } from 'preact'
 import { LinkButton } from '../parts/controls.tsx'
 import { Heading } from '../parts/layout.tsx'

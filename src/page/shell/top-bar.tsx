@@ -1,3 +1,8 @@
+/**
+ * The dashboard's top bar: navigation, the kind of store, the switch for live updates, the theme and logout. `app.tsx`
+ * renders it.
+ */
+
 import type { About } from '../../http/dashboard/answers.ts'
 import { confirmForgetKey } from '../dialogs/confirm.tsx'
 import { IconButton } from '../parts/controls.tsx'
@@ -24,7 +29,7 @@ const LOGO = new URL('icon.svg', import.meta.url).href
 
 export type Section = keyof typeof SECTIONS
 
-/** Until the server has answered `about`, the bar has only the name and the theme. */
+/** Renders the top bar. Until `about` has loaded, it shows only the logo and the theme switch. */
 export function TopBar({ section, about }: { section: Section | undefined; about: About | undefined }) {
   const [theme, icon] = isDark.value ? (['light', 'sun'] as const) : (['dark', 'moon'] as const)
   const hasKey = key.value !== ''

@@ -1,29 +1,35 @@
-/** Requests to the server. Their URLs are relative to this script, so the dashboard works under any path. */
+/**
+ * The dashboard's HTTP client: sends requests with the access key, and turns failures into `RequestError`s. URLs are
+ * relative to this script, so the dashboard works under any mount path.
+ */
 import type { ErrorFacts } from '../../http/dashboard/answers.ts'
 import { inPlainWords } from '../text/results.ts'
 import { key, offeredKey } from './navigation.ts'
 
-/** A server that says nothing for so long counts as down. */
+/** The timeout of ordinary requests, after which the server counts as down. Scans and writes use `SLOW_MS`. */
 export const QUICK_MS = 10_000
 export const SLOW_MS = 60_000
-/** The header `Date` counts whole seconds, so a smaller difference between the clocks means nothing. */
+/**
+ * Smaller differences between the browser's and the server's clock are ignored, because the `Date` header has only
+ * whole seconds.
+ */
 const MIN_SKEW_MS = 3000
 
 let skewMs = 0
 
-/** The body of an error. A proxy may send any other. */
+/** The expected body of an error response. A proxy may send something else, so every field is optional. */
 interface Body {
   readonly message?: unknown
   readonly code?: unknown
   readonly facts?: ErrorFacts
 }
 
-/** The time of the server. The clock of a phone may differ by minutes. */
+/** Returns the current time by the server's clock, because a phone's clock may be minutes off. */
 export function serverNow(): number {
   return Date.now() + skewMs
 }
 
-/** `status` is 0 if no answer came. */
+/** A failed request. `status` is 0 if no response arrived. */
 export class RequestError extends Error {
   readonly status: number
   readonly code: unknown
@@ -38,12 +44,12 @@ export class RequestError extends Error {
     return this.status === 401 || this.status === 403
   }
 
-  /** The same request may succeed later. */
+  /** Whether the failure is temporary, so that the same request may succeed later. */
   get isOutage(): boolean {
     return this.isInDoubt || this.status === 429
   }
 
-  /** If the request was a change, it may have taken effect. */
+  /** Whether a write request may have taken effect despite this error. */
   get isInDoubt(): boolean {
     return this.status === 0 || (this.status >= 500 && this.status !== 501)
   }
@@ -53,14 +59,14 @@ export function get<T>(url: string, signal: AbortSignal, timeoutMs: number): Pro
   return request(url, { signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) })
 }
 
-/** A body that is a string is JSON already. */
+/** Sends a POST request. A string `body` is sent as it is, and must already be JSON. */
 export function post<T>(url: string, body: object | string, more?: Readonly<Record<string, string>>): Promise<T> {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
   const headers = { 'content-type': 'application/json', 'millrace-facts': 'true', ...more }
   return request(url, { method: 'POST', body: text, headers, signal: AbortSignal.timeout(SLOW_MS) })
 }
 
-// A link may be older than the stored key, so its key must prove itself first.
+// Test a key from a link before it replaces the stored key, because the link may be outdated.
 offeredKey.subscribe((offered) => void tryKey(offered))
 
 async function tryKey(offered: string): Promise<void> {
@@ -76,7 +82,8 @@ async function request<T>(url: string, init: RequestInit, bearer = key.value): P
   skewMs = Math.abs(skew) > MIN_SKEW_MS ? skew : 0
   const body = parse(await response.text().catch(noAnswer))
   if (response.ok && body) return body as T
-  // A host application answers with its login page when its session is over.
+  // A successful response that is not JSON is probably the host application's login page, after its session has
+  // expired.
   if (response.ok) throw new RequestError(401, 'the server has answered with a page, so you may have to sign in again')
   throw new RequestError(
     response.status,
@@ -85,7 +92,10 @@ async function request<T>(url: string, init: RequestInit, bearer = key.value): P
   )
 }
 
-/** In an outage, the view shows the cause. The error of a change may advise an option of the API instead. */
+/**
+ * Returns the message for an error response. A write that hits a store outage gets a generic text, because the server's
+ * text may advise an API option that the user cannot pass.
+ */
 function describeRefusal(status: number, { message, code, facts }: Body, isChange: boolean): string {
   if (isChange && code === 'ERR_MILLRACE_BACKEND_UNAVAILABLE') return 'the store cannot be reached'
   return inPlainWords(String(message ?? `the server has answered with status ${status}`), facts)

@@ -1,20 +1,28 @@
 /**
- * Counts, requeues or purges many dead letters, one bounded step after the other. The server keeps no job, so the work ends
- * with the dashboard's last request.
+ * Counts, requeues or purges many dead letters for `dialogs/bulk.tsx`, one bounded batch ("step") per request. The
+ * server keeps no job, so closing the tab stops the work.
  */
 import type { DeadStep, RoutedSelection } from '../../http/dashboard/answers.ts'
 
-/** At a rate, a second has so many steps. One step a second would arrive as a burst. */
+/**
+ * With a rate limit, each second is split into this many requests, because one request per second would arrive as a
+ * burst.
+ */
 const STEPS_PER_SECOND = 4
-/** The most letters of one step that changes them. A stop waits for the step that is under way. */
+/**
+ * The maximum number of dead letters that one request changes. It is small, because Stop waits for the running request.
+ */
 const MAX_STEP = 200
-/** A busy server has changed nothing, so the step is repeated after this pause. Otherwise it could end a requeue of hours. */
+/**
+ * The delay before a request that the server refused as busy is repeated. Without the repeat, one refusal could end an
+ * hours-long requeue.
+ */
 const BUSY_PAUSE_MS = 1000
 
 export interface Bulk {
   readonly selection: RoutedSelection
   readonly send: (selection: RoutedSelection) => Promise<DeadStep>
-  /** Ends the work after the step that is under way, so the total stays true. */
+  /** Stops the work after the running request has finished, so that the reported total stays correct. */
   readonly signal: AbortSignal
   readonly onProgress: (total: number) => void
 }
@@ -24,7 +32,9 @@ export interface Counted extends Pick<DeadStep, 'isHomeGone'> {
   readonly selection: RoutedSelection
 }
 
-/** Fulfils with the count, and with a selection that leaves out the letters that die from now on. */
+/**
+ * Counts the selected dead letters. Also resolves to a selection that excludes messages which are dead-lettered later.
+ */
 export async function countLetters(bulk: Bulk): Promise<Counted> {
   let diedUntil = 0
   let total = 0
@@ -38,7 +48,7 @@ export async function countLetters(bulk: Bulk): Promise<Counted> {
   return { total, selection: { ...bulk.selection, diedUntil }, ...home }
 }
 
-/** Changes `counted` letters at most. Fulfils with false if the signal has stopped it early. */
+/** Requeues or purges at most `counted` dead letters. Resolves to `false` if the signal stopped it early. */
 export async function changeLetters(
   bulk: Bulk,
   counted: number,
@@ -52,7 +62,7 @@ export async function changeLetters(
     total += count
     bulk.onProgress(total)
     if (isDone || total >= counted) return true
-    // Each wait counts from its own step. Otherwise a tab that has slept would catch up in a burst.
+    // Measure each wait from its own request. Otherwise a tab that was suspended would catch up in a burst.
     await sleep(stepAt + (count / perSecond) * 1000 - performance.now(), bulk.signal)
     stepAt = performance.now()
   }

@@ -1,29 +1,35 @@
-/** Decides when the dashboard reads again, and when it may move rows. */
+/**
+ * The signals that control the dashboard's live updates: when views poll or reload, and when rows may be reordered.
+ * `use-answer.ts` and the top bar read them.
+ */
 
 import { signal } from '@preact/signals'
 import { serverNow } from './api.ts'
 
 export const POLL_MS = 2000
-/** A pointer that rests for so long aims at nothing. */
+/** After the pointer has rested this long, the user no longer counts as about to click, and rows may move again. */
 const AIM_MS = 6000
 
 export const isPaused = signal(false)
 export const isHidden = signal(document.hidden)
-/** Counts the changes that this tab has made. After each, all views read again, also while updates are paused. */
+/** Incremented after each write from this tab. All views then reload, even while live updates are paused. */
 export const changes = signal(0)
-/** Counts the refusals of the server. After each, the dashboard checks its key. */
+/** Incremented for each 401 or 403 response. The dashboard then rechecks its access key. */
 export const refusals = signal(0)
-/** How many of the answers on the screen have failed to load. */
+/** How many of the requests behind the current view are failing because of an outage. */
 export const outages = signal(0)
-/** How many of the answers on the screen are older than the store. */
+/** How many of the responses on screen are marked as out of date. */
 export const staleAnswers = signal(0)
-/** How many edits and long changes a reload would end. */
+/** How many unsaved edits and running bulk actions a page reload would lose. */
 export const unfinished = signal(0)
-/** True while the user is about to press a row, a link or a button. */
+/**
+ * `true` while the pointer or the keyboard focus has recently moved onto a row, a link or a button. Rows keep their
+ * order meanwhile.
+ */
 export const isAiming = signal(false)
-/** Ticks while updates are live, so that `3 s ago` stays true. */
+/** Incremented every second while updates are live, so that times such as `3 s ago` re-render. */
 export const ticks = signal(0)
-/** The present of a paused dashboard: when it was paused, or when it last read for a link or a change. */
+/** The time that counts as "now" while updates are paused: the start of the pause, or the last reload since. */
 export const pausedAt = signal(0)
 
 export function togglePause(): void {

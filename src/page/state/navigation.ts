@@ -1,11 +1,11 @@
-/** The address of the tab, and the key that arrives in it. */
+/** Tracks the current view in the URL fragment, and stores the access key that a `#key=` link contains. */
 
 import { signal } from '@preact/signals'
 import { hrefOf, keyIn, parseAddress, type Query } from '../text/address.ts'
 import { storedSignal } from './stored-signal.ts'
 
 export const key = storedSignal('key')
-/** The key of a link that differs from the stored key. */
+/** A key from a link that differs from the stored key. `api.ts` stores it if the server accepts it. */
 export const offeredKey = signal('')
 export const address = signal(readAddress())
 
@@ -13,7 +13,10 @@ addEventListener('hashchange', () => {
   address.value = readAddress()
 })
 
-/** Moves a key out of the address. Otherwise a copied link or a shared screen would show it. */
+/**
+ * Parses the URL fragment. It first removes an access key from the URL, so that a copied link or a shared screen does
+ * not reveal it.
+ */
 function readAddress() {
   const found = keyIn(location.hash)
   if (found !== undefined) {
@@ -32,7 +35,7 @@ export function goTo(href: string): void {
   location.hash = href
 }
 
-/** Changes filters without a new entry in the history, so that Back does not undo each letter. */
+/** Updates the filters in the URL without adding a history entry, so that Back does not undo each keystroke. */
 export function setFilters(changes: Query): void {
   const { path, query } = address.value
   history.replaceState(null, '', hrefOf(path, { ...query, ...changes }))

@@ -1,4 +1,4 @@
-/** The dialog and the notices, which lie above the view. */
+/** The state of the open dialog and of the notices (toasts), which `shell/app.tsx` renders above the view. */
 
 import { signal } from '@preact/signals'
 import type { VNode } from 'preact'
@@ -11,7 +11,10 @@ const MAX_NOTICES = 3
 export const dialog = signal<VNode | undefined>(undefined)
 export const notices = signal<readonly Label[]>([])
 
-/** Good news leaves by itself. All other notices stay until the user dismisses them. */
+/**
+ * Shows a notice. A success disappears by itself. Other notices stay until they are dismissed, or newer ones push them
+ * out.
+ */
 export function notify(notice: Label): void {
   notices.value = [...notices.value, notice].slice(-MAX_NOTICES)
   if (notice[1] === 'good') setTimeout(() => dismiss(notice), NOTICE_MS)
@@ -26,7 +29,7 @@ export function closeDialog(): void {
 }
 
 addEventListener('hashchange', closeDialog)
-// Dialogs and notices name queues and messages, so they must not outlast the key.
+// Clear dialogs and notices when the access key changes, because they contain names of queues and messages.
 key.subscribe(() => {
   closeDialog()
   notices.value = []

@@ -1,6 +1,6 @@
 /**
- * Runs or gives up waiting retries. The dashboard first lists all of them, and then names each in its requests. So one click reaches no
- * message twice, although it may fail again meanwhile.
+ * Runs or gives up waiting retries, for the dashboard's confirmation dialog. It first lists all of them, and then names
+ * each in its requests. So one click never affects a message twice, even if that message fails again in the meantime.
  */
 import type { RetryEnd } from '../../contract/driver/waiting-retries.ts'
 import { describeStillRetried } from '../../diagnosis/words.ts'
@@ -14,11 +14,14 @@ import { notify } from './overlays.ts'
 
 export type RetryChoice = Omit<RetryQuery, 'after'>
 
-/** The retries of one choice, in the steps of their listing. */
+/** The selected retries, in the batches in which the server listed them. */
 export interface Listed extends RetryChoice, Pick<RetryList, 'letterLimit'> {
   readonly steps: readonly RetryList['retries'][]
   readonly total: number
-  /** Some retries have other errors. They get no number, because one that fails again may come in two steps. */
+  /**
+   * `true` if there are retries with other errors. They are not counted, because a retry that fails again may be listed
+   * twice.
+   */
   readonly hasOthers: boolean
 }
 
@@ -28,12 +31,15 @@ const ENDS = {
   dead: { route: 'give-up-retries', done: 'Gave up #.' },
 }
 
-/** Tells the user, and resolves to `undefined`, if the listing fails or is empty, or if a colleague was first. */
+/**
+ * Lists the selected retries. It shows a notice and resolves to `undefined` if the listing fails or is empty, or if
+ * another operator has already acted.
+ */
 export async function listRetries(queue: string, choice: RetryChoice): Promise<Listed | undefined> {
   const { error, endedRetriesTotal } = choice
   let hasOthers = false
   let limit: Pick<RetryList, 'letterLimit'> = {}
-  // A retry that fails again during the listing comes a second time.
+  // Deduplicate by id, because a retry that fails again during the listing is listed twice.
   const ids = new Set<string>()
   const steps: RetryList['retries'][] = []
   const { signal } = new AbortController()
@@ -66,7 +72,7 @@ function refuse(reason: string): undefined {
   return undefined
 }
 
-/** A sentence to append, if the count before a give-up has missed some messages. */
+/** Returns a sentence about messages that are still being retried after "give up", or `''` if there are none. */
 async function describeMissed(queue: string, error: string | undefined): Promise<string> {
   const url = urlOf(['queues', queue, 'retries'], { error })
   const step = await get<RetryList>(url, new AbortController().signal, SLOW_MS).catch(() => undefined)

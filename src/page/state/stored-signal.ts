@@ -1,8 +1,11 @@
 import { type Signal, signal } from '@preact/signals'
 
-/** A signal that survives a reload, and that all tabs of this dashboard share. Without storage it lasts as long as the tab. */
+/**
+ * Creates a signal that is kept in `localStorage`, so it survives reloads, and all tabs of this dashboard share it. If
+ * storage is unavailable, it lasts as long as the tab.
+ */
 export function storedSignal(name: string): Signal<string> {
-  // One origin may mount several dashboards.
+  // Include the mount path in the storage key, because one origin may host several dashboards.
   const item = `millrace ${new URL('.', import.meta.url).pathname} ${name}`
   const stored = signal(withStorage((storage) => storage.getItem(item)) ?? '')
   stored.subscribe(() =>

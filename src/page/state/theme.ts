@@ -1,4 +1,4 @@
-/** Light or dark. The dashboard follows the system until the user chooses the other one. */
+/** The dashboard's light or dark theme. It follows the system setting until the user switches it in the top bar. */
 import { signal } from '@preact/signals'
 import { storedSignal } from './stored-signal.ts'
 
@@ -14,7 +14,7 @@ export function toggleTheme(): void {
 }
 
 function applyTheme(): void {
-  // The charts read their colours when `isDark` changes, so the document comes first.
+  // Update the document before `isDark`, because the charts read their CSS colours when `isDark` changes.
   document.documentElement.dataset['theme'] = chosen.value
   isDark.value = chosen.value ? chosen.value === 'dark' : system.matches
 }

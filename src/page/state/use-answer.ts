@@ -1,9 +1,9 @@
 /**
- * Reads one URL for a view, and polls it. Each view follows the store in this way. The server bounds the cost: it keeps a costly answer
- * for a while, and marks it as stale when the store's counts have changed.
+ * The `useAnswer` hook, with which every view loads and polls its data. The server limits the cost: it caches expensive
+ * responses, and marks them as stale when the store's counters change.
  *
- * The next request begins only after the last has ended, so requests never pile up. An answer carries its URL and its key,
- * and a view that leaves aborts its request. So no answer shows under another view, or after the key is gone.
+ * A request starts only after the previous one has finished, so requests never pile up. Each response is tagged with
+ * its URL and access key, and is aborted on unmount. So data never appears in the wrong view, or after logout.
  */
 import type { Signal } from '@preact/signals'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
@@ -13,12 +13,15 @@ import { changes, isAiming, isHidden, isPaused, outages, POLL_MS, pausedAt, refu
 import { key } from './navigation.ts'
 
 export interface Answer<T> {
-  /** After an outage this is the last good answer, from the instant `at`. */
+  /** The latest data. During an outage, it is the last successful response, from the time `at`. */
   readonly data?: T
-  /** As `data`, but it stays the same while the user aims at a row. Take the order of rows from it. */
+  /**
+   * Like `data`, but frozen while the user is about to click a row. Use it for the order of rows, so that they do not
+   * move under the pointer.
+   */
   readonly steady?: T
   readonly at?: number
-  /** The store has changed since the instant `at`. */
+  /** `true` if the store has changed since the time `at`. */
   readonly isStale?: boolean
   readonly error?: RequestError
 }
@@ -26,21 +29,24 @@ export interface Answer<T> {
 type Mode = 'live' | 'scan' | 'once'
 
 interface Reading<T> extends Omit<Answer<T>, 'steady'> {
-  /** The key and the URL of the request. */
+  /** The access key and the URL of the request. */
   readonly source: string
-  /** The count of changes when the request began. */
+  /** The value of the `changes` signal when the request began. */
   readonly change?: number
 }
 
 /**
- * A `'scan'` gets more time for its answer, and ends at a refusal. `'once'` does not poll: it reads again only after a change, after an
- * outage, or when `reloads` rises.
+ * Loads `url`, and keeps it up to date according to `mode`:
+ *
+ * - `'live'` polls.
+ * - `'scan'` polls with a longer timeout, and stops if access is denied.
+ * - `'once'` reloads only after a write, during an outage, or when `reloads` changes.
  */
 export function useAnswer<T>(url: string, mode: Mode = 'live', reloads = 0): Answer<T> {
   return useReading(url, (signal) => get<T>(url, signal, mode === 'live' ? QUICK_MS : SLOW_MS), mode, reloads)
 }
 
-/** As `useAnswer`, for an answer of several requests. `name` tells it from other answers, as a URL does. */
+/** Like `useAnswer`, for data that takes several requests. `name` identifies the data, in place of a URL. */
 export function useReading<T>(
   name: string,
   request: (signal: AbortSignal) => Promise<T>,
@@ -68,7 +74,8 @@ export function useReading<T>(
   const reading = last.source === source ? last : { source }
   useTally(outages, reading.error?.isOutage === true)
   useTally(staleAnswers, reading.isStale === true)
-  // The note of a stale answer would move the rows too. The top bar says it at once.
+  // Freeze `isStale` along with the rows, because its notice would shift them too. The top bar shows the staleness
+  // immediately.
   const { data: steady, isStale = false } = useSteady(reading)
   return steady === undefined ? reading : { ...reading, steady, isStale }
 }
@@ -86,7 +93,7 @@ async function load<T>(name: string, request: Promise<T>): Promise<Answer<T>> {
   }
 }
 
-/** Calls back after the interval, and not while updates are paused or the tab is hidden. */
+/** Calls `callback` after `ms`. If updates are paused or the tab is hidden, it waits until they resume. */
 function afterInterval(callback: () => void, ms: number, signal: AbortSignal): void {
   let isDue = false
   const check = () => {
@@ -107,7 +114,10 @@ function afterInterval(callback: () => void, ms: number, signal: AbortSignal): v
   signal.addEventListener('abort', stop)
 }
 
-/** The first answer for a URL and the first after a change always pass: the user has asked for them. */
+/**
+ * Holds back new data while the user is about to click. The first response for a URL and the first after a write always
+ * pass, because the user asked for them.
+ */
 function useSteady<T>(reading: Reading<T>): Reading<T> {
   const held = useRef(reading)
   const { source, change, data } = held.current
@@ -116,7 +126,7 @@ function useSteady<T>(reading: Reading<T>): Reading<T> {
   return held.current
 }
 
-/** Adds one to the tally while `isCounted`. */
+/** Increments the `tally` signal for as long as `isCounted` is `true` and the component is mounted. */
 export function useTally(tally: Signal<number>, isCounted: boolean): void {
   useLayoutEffect(() => {
     if (!isCounted) return

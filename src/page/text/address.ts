@@ -1,6 +1,7 @@
 /**
- * The address of a view: `#/queues/orders?state=ready`. It stands in the fragment, so the dashboard works under any path and the
- * server needs no route for a view.
+ * Builds and parses the URLs of the dashboard's views, such as `#/queues/orders?state=ready`, and builds API URLs.
+ * Views are addressed in the fragment, so the dashboard works under any mount path, and the server needs no route for
+ * them.
  */
 import type { RunChoice } from '../../contract/monitoring/run-choice.ts'
 import { queueTitle } from './names.ts'
@@ -21,7 +22,7 @@ export const links = {
   deadQueues: () => hrefOf(['dead']),
   workflows: (query?: Query) => hrefOf(['workflows'], query),
   workflow: (workflow: string, query?: Query) => hrefOf(['workflows', workflow], query),
-  /** The runs that a finding counts, in the tab that fits. */
+  /** Links to the runs that a finding counts, in the matching tab of the workflow view. */
   runsOf(workflow: string, { state, blocked, outage, undoFailed, heldBy, heldIn, endedAfter }: RunChoice) {
     const flags = { blocked, outage, undoFailed, queued: heldBy === 'turn', running: heldBy === 'value', held: heldBy }
     const tab = state ?? Object.entries(flags).find(([, isSet]) => isSet)?.[0]
@@ -31,7 +32,7 @@ export const links = {
   schedules: () => hrefOf(['schedules']),
 }
 
-/** The breadcrumbs of a view below a queue. */
+/** Returns the breadcrumbs for a view inside a queue, such as a message. */
 export function trailTo(queue: string): [title: string, href: string][] {
   return [
     ['Overview', links.queues()],
@@ -43,12 +44,15 @@ export function hrefOf(path: readonly string[], query?: Query): string {
   return `#/${path.map(encodeURIComponent).join('/')}${searchOf(query)}`
 }
 
-/** The relative URL of a route. A browser would resolve the names `.` and `..`, so the server takes them behind a comma. */
+/**
+ * Builds the relative URL of an API route. The names `.` and `..` get a leading comma, because a browser would
+ * normalise them away.
+ */
 export function urlOf(path: readonly string[], query?: Query): string {
   return path.map((part) => encodeURIComponent(part).replace(/^\.\.?$/, ',$&')).join('/') + searchOf(query)
 }
 
-/** Leaves out the parameters that have no value. */
+/** Builds a query string, omitting empty parameters. */
 function searchOf(query: Query = {}): string {
   const search = new URLSearchParams(Object.entries(query).filter((pair): pair is [string, string] => !!pair[1]))
   return search.size > 0 ? `?${search}` : ''
@@ -59,12 +63,12 @@ export function parseAddress(hash: string): Address {
   return { path: path.split('/').filter(Boolean).map(decode), query: Object.fromEntries(new URLSearchParams(search)) }
 }
 
-/** Reads the key of `#key=KEY`. A plus stays a plus, because Base64 has them. */
+/** Extracts the access key from `#key=KEY`. A `+` is not turned into a space, because Base64 keys contain it. */
 export function keyIn(hash: string): string | undefined {
   return hash.startsWith('#key=') ? decode(hash.slice('#key='.length)) : undefined
 }
 
-/** A person may type `50%` into the address. Such a part counts as it stands. */
+/** Decodes a URL segment. An invalid escape, such as a typed `50%`, is returned unchanged. */
 function decode(part: string): string {
   try {
     return decodeURIComponent(part)

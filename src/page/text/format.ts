@@ -1,4 +1,4 @@
-/** Numbers, durations and instants as the dashboard writes them. */
+/** Formats numbers, durations and times for the dashboard's views. */
 import * as words from '../../diagnosis/words.ts'
 
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
@@ -17,26 +17,31 @@ export const count = (value: number) => WHOLE.format(value)
 export const shortCount = (value: number) => SHORT.format(value)
 export const rate = (perSecond: number) => `${words.amount(perSecond)}/s`
 export const timeOfDay = (at: number) => TIME.format(at)
-/** In the browser's time zone, which it names. */
+/** Formats a date and time in the browser's time zone, including the zone's name. */
 export const dateAndTime = (at: number) => (isDate(at) ? DATE.format(at) : 'never')
 
-/** A delay may end behind the last day that a `Date` holds. */
+/** Whether a time is within the range of `Date`. A very long delay can end beyond it. */
 export function isDate(at: number): boolean {
   return !Number.isNaN(new Date(at).getTime())
 }
 
-/** `1 message`, `2,000 messages` */
+/** Formats a number with its noun: `1 message`, `2,000 messages`. */
 export function counted(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`
 }
 
-/** The duration in the largest unit that divides it, so a tick or a setting is exact: `90 s`, `2 min`. */
+/**
+ * Formats a duration without rounding, in the largest unit that divides it: `90 s`, `2 min`. It is used for settings
+ * and axis ticks.
+ */
 export function exactDuration(ms: number): string {
   const [unit, size] = UNITS.find(([, each]) => ms % each === 0) ?? ['ms', 1]
   return ms === 0 ? '0 s' : `${count(ms / size)} ${unit}`
 }
 
-/** Rounds as the sentences of the findings do, so that a column agrees with the sentence beside it. */
+/**
+ * Formats a duration with the same rounding as the findings, so that a table cell agrees with the sentence next to it.
+ */
 export function duration(ms: number): string {
   return ms > 0 && ms < 1000 ? '< 1 s' : words.duration(ms)
 }
@@ -52,7 +57,7 @@ function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/** The server's errors begin in lower case and have no full stop. */
+/** Turns a server error, which starts in lower case and has no full stop, into a sentence. */
 export function sentence(text: string): string {
   return capitalised(/[.!?]$/.test(text) ? text : `${text}.`)
 }

@@ -1,4 +1,7 @@
-/** Lays JSON out from its text. `JSON.parse` would round long numbers, and would fail on a payload that was cut. */
+/**
+ * Pretty-prints and validates JSON text for the dashboard. Printing works on tokens, because `JSON.parse` would round
+ * long numbers, and would fail on a truncated payload.
+ */
 import { sentence } from './format.ts'
 
 export interface Token {
@@ -7,10 +10,12 @@ export interface Token {
 }
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/gs
-/** Deeper levels get no more indentation. Otherwise a payload of only brackets would grow by its square. */
+/** The maximum indentation depth. Without it, the output for deeply nested brackets would grow quadratically. */
 const MAX_DEPTH = 20
 
-/** The texts of the tokens, joined, are the same JSON with two spaces for each level. */
+/**
+ * Splits JSON into tokens for highlighting. Joining their texts gives the same JSON, indented by two spaces per level.
+ */
 export function layOut(json: string): Token[] {
   const parts = json.match(TOKEN) ?? []
   let depth = 0
@@ -38,7 +43,10 @@ export function findMistake(json: string): string | undefined {
   }
 }
 
-/** Makes a body whose last field is JSON as the user has typed it, so that no number is rounded. */
+/**
+ * Builds a request body from `fields` plus the field `name`, whose `json` is inserted verbatim, so that no number is
+ * rounded.
+ */
 export function withJson(fields: object, name: string, json: string): string {
   return `${JSON.stringify({ ...fields, [name]: 0 }).slice(0, -2)}${json}}`
 }

@@ -1,4 +1,7 @@
-/** The word and the tone for each code of the server. An icon goes with each tone, so no meaning rests on colour. */
+/**
+ * The badge text and the tone (a status such as `'alarm'` or `'good'`) for each finding code, message state and run
+ * state. Each tone also has an icon, so meaning never depends on colour alone.
+ */
 import type { Explanation } from '../../contract/driver/driver.ts'
 import type { Finding, Severity, WorkflowFinding } from '../../contract/monitoring/finding.ts'
 import type { RunState, RunSummary } from '../../workflow/index.ts'

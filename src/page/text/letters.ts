@@ -1,4 +1,7 @@
-/** Lets a routed letter read like any other dead letter: with the id, the error and the attempts of its first queue. */
+/**
+ * Helpers that let the dashboard present a routed dead letter like any other dead letter: with the id, the error and
+ * the attempts from its original queue.
+ */
 import type { Message, Routing } from '../../http/dashboard/answers.ts'
 import { queueTitle, quoted } from './names.ts'
 
@@ -6,14 +9,15 @@ const LIST = new Intl.ListFormat('en-GB')
 
 export const UNREAD_HOLDERS = 'The dead letters that were routed to other queues have not all been read yet.'
 
-/** Returns the id that the user knows. */
+/** Returns the id to display. For a routed dead letter, that is its original id. */
 export function nameOfMessage({ id, origin }: { id: string; origin?: Message['origin'] }): string {
   return (origin?.id ?? id) + (origin?.part === undefined ? '' : `, part ${origin.part}`)
 }
 
 /**
- * A routed letter is ready in the queue that holds it, but "Ready, attempt 1" would read as if its job could run. Once a
- * worker of that queue has the letter, or has failed on it, the state and the attempts there are the news.
+ * Presents an untouched routed dead letter as dead. Technically it is ready in the queue that holds it, but "Ready,
+ * attempt 1" would suggest that the job is about to run. Once a worker of that queue has claimed it or failed on it,
+ * its real state is shown.
  */
 export function asShown(message: Message): Message {
   const { origin, state, errors, enqueuedAt } = message
@@ -21,7 +25,7 @@ export function asShown(message: Message): Message {
   return { ...message, state: 'dead', attempt: origin.attempts, errors: [origin.reason], deadAt: enqueuedAt }
 }
 
-/** Counts the dead letters of a queue, wherever they lie. */
+/** Counts a queue's dead letters, including those that were routed to other queues. */
 export function deadOf({ stats, routed = [], isRoutingCut }: Routing & { stats: { dead: number } }): {
   value: number
   isCut: boolean
@@ -32,12 +36,12 @@ export function deadOf({ stats, routed = [], isRoutingCut }: Routing & { stats: 
   }
 }
 
-/** `“orders” and “mails”` */
+/** Formats queue names as a list: `“orders” and “mails”`. */
 export function listOfQueues(queues: readonly string[]): string {
   return LIST.format(queues.map((queue) => quoted(queueTitle(queue))))
 }
 
-/** For a change that leaves the letters in other queues alone. Returns `''` if there are none. */
+/** Returns a sentence that says which queues' dead letters an action does not touch, or `''` if there are none. */
 export function describeStaying(holders: readonly string[] = []): string {
   return holders.length > 0 ? `The dead letters in ${listOfQueues(holders)} stay.` : ''
 }

@@ -1,18 +1,21 @@
-/** Names of the store, as people read them. */
+/** Formats and quotes queue names and other user-provided text for display in the dashboard. */
 import { partsOfTopic } from '../../contract/reserved/names.ts'
 
-/** `@topic/news/mail` becomes `news › mail`. */
+/** Returns the display name of a queue. A topic's group `@topic/news/mail` becomes `news › mail`. */
 export function queueTitle(queue: string): string {
   const { topic = queue, group } = partsOfTopic(queue) ?? {}
   return group === undefined ? topic : `${topic} › ${group}`
 }
 
-/** For a question before a change. Two names may differ only at their ends, so the user must see all of the name. */
+/** Quotes text without truncating it, for confirmation dialogs, where two names may differ only at their ends. */
 export function quotedInFull(text: string): string {
   return `“${text}”`
 }
 
-/** Quotes users' text inside a sentence. It cuts a long one, which would push the sentence out of sight. */
+/**
+ * Quotes user-provided text for a sentence. It truncates long text, which would push the rest of the sentence out of
+ * view.
+ */
 export function quoted(text: string): string {
   const letters = [...text]
   return quotedInFull(letters.length > 80 ? `${letters.slice(0, 80).join('')}…` : text)

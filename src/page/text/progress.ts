@@ -1,6 +1,6 @@
 /**
- * Returns how much of its work a progress reports as done, from 0 to 1. Only `{ percent }` and `{ done, total }` say so.
- * A bare 1 could mean all, one percent or one row.
+ * Converts a message's progress JSON to a fraction from 0 to 1, for a progress bar. Only `{ percent }` and
+ * `{ done, total }` are recognised, because a bare 1 could mean everything, one percent or one row.
  */
 export function shareOf(json: string): number | undefined {
   const { percent, done, total } = fieldsOf(json)
@@ -12,7 +12,7 @@ function ratioOf(part: unknown, whole: unknown): number | undefined {
   return Math.min(1, Math.max(0, part / whole))
 }
 
-/** A text that was cut is no JSON, and has no fields. */
+/** Parses the progress. Truncated JSON cannot be parsed, and counts as an empty object. */
 function fieldsOf(json: string): Record<string, unknown> {
   try {
     return Object(JSON.parse(json))

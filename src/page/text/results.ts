@@ -1,4 +1,7 @@
-/** A sentence for each answer to a change. An answer that changed nothing has the tone of a warning. */
+/**
+ * The notice texts for each result of a write action, used by `state/actions.ts`. A result that changed nothing is
+ * shown as a warning.
+ */
 import type { CancelReply, RetryReply } from '../../contract/driver/driver.ts'
 import { WORKFLOW } from '../../contract/reserved/names.ts'
 import type { DeadStep, ErrorFacts } from '../../http/dashboard/answers.ts'
@@ -53,7 +56,7 @@ export const sent = (subject: string, name: string): Record<ReplyOf<'send'>, Lab
 
 export type Left = NonNullable<DeadStep['left']>
 
-/** Says why routed letters have not gone back, in one sentence for each cause. */
+/** Explains why routed dead letters could not be sent back, with one sentence for each cause. */
 export function describeLeft(left: Left): string {
   const causes = new Map<string, { count: number; sentence: string }>()
   for (const { why, count, sentence } of left)
@@ -70,7 +73,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   'push.delayMs': 'the delay',
 }
 
-/** The server's errors name options of the API, which the user of the page cannot pass. */
+/** Rewords a server error for the dashboard, because the original names API options that its user cannot pass. */
 export function inPlainWords(message: string, facts: ErrorFacts | undefined): string {
   switch (facts?.kind) {
     case 'limit':

@@ -1,8 +1,14 @@
-/** Tells the frames of a user's code from the frames that are the same in each stack. */
+/**
+ * Filters a stack trace down to the frames of the user's code, for the `Stack` component. It drops the frames of
+ * Millrace, RxJS and the runtime.
+ */
 
-/** The folder `joined` also shows a linked checkout of Millrace, which lies outside `node_modules`. */
+/**
+ * Matches frames of Millrace and RxJS. The build folder `dist/joined` identifies a linked checkout of Millrace outside
+ * `node_modules`.
+ */
 const OF_LIBRARY = /[\\/](?:node_modules[\\/](?:millrace|rxjs)|dist[\\/](?:commonjs[\\/])?joined)[\\/]/
-/** A built-in function such as `Promise.all` has no file. */
+/** Matches frames of the runtime, including built-in functions such as `Promise.all`, which have no file. */
 const OF_RUNTIME = /[( ](?:node|ext):|\((?:<anonymous>|native|index \d+)\)$/
 
 export function ownFramesOf(stack: string): string[] {

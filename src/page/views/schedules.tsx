@@ -1,4 +1,4 @@
-/** The schedules of the store, with their last and next run. */
+/** The dashboard's list of all schedules, with their last and next runs, and buttons to pause or run them. */
 import { isTopic, WORKFLOW } from '../../contract/reserved/names.ts'
 import type { ScheduleList } from '../../http/dashboard/answers.ts'
 import { Action, SearchField } from '../parts/controls.tsx'
@@ -15,7 +15,7 @@ import { counted, dateAndTime, exactDuration } from '../text/format.ts'
 import type { Label } from '../text/labels.ts'
 import { queueTitle } from '../text/names.ts'
 
-/** A worker that keeps up sends a slot much sooner. */
+/** An occurrence is shown as overdue after this delay. A healthy worker enqueues it much sooner. */
 const OVERDUE_MS = 10_000
 
 export type Schedule = ScheduleList['schedules'][number]
@@ -65,9 +65,9 @@ export function troubleOf(schedule: Schedule, now: number): { label: Label; text
 
 interface SchedulesProps {
   rows: readonly Schedule[]
-  /** The times count from this instant, when the list was read. Otherwise each next run would soon look overdue. */
+  /** When the list was read. Times are relative to this, because each next run would otherwise soon look overdue. */
   now: number
-  /** Without buttons. */
+  /** If `true`, the table has no action buttons. */
   isBrief?: boolean
 }
 
@@ -137,7 +137,10 @@ function Name({ schedule, now }: { schedule: Schedule; now: number }) {
   )
 }
 
-/** The link to the message of "Run now" stays after the next slot, which may come within a second. */
+/**
+ * Shows a schedule's last run. The link to a manual run stays after the next occurrence, which may come within a
+ * second.
+ */
 function LastRun({ schedule: { lastAt = 0, manual }, now }: { schedule: Schedule; now: number }) {
   if (!manual) return lastAt ? <Instant at={lastAt} from={now} /> : <span class="zero">Never</span>
   return (
@@ -186,7 +189,7 @@ function targetOf(queue: string): Record<'kind' | 'title' | 'href', string> & { 
   const title = queueTitle(queue)
   if (!isTopic(queue))
     return { kind: 'Queue', title, href: links.queue(queue), hrefOfSent: (id) => links.message(queue, id) }
-  // A topic keeps no message. Its groups have the copies.
+  // Link to the topic's groups, because only they store messages.
   const href = links.queues({ filter: title })
   return { kind: 'Topic', title, href, hrefOfSent: () => href }
 }

@@ -1,7 +1,8 @@
 /**
- * The counters of one queue over time: its last samples whole, and one point for every ten seconds of the last hour.
+ * Stores the counters of one queue over time, for the diagnosis and the dashboard's charts. It keeps the latest samples
+ * in full, and one point per ten seconds for the last hour.
  *
- * The points lie in a ring of typed arrays. So a queue takes 16 kB from its first sample on, and never more.
+ * The points are in a ring buffer of typed arrays, which takes a constant 16 kB per queue.
  */
 import type { Sample } from '../../../diagnosis/evidence.ts'
 import { deathsBetween, trafficBetween } from '../../../diagnosis/trend.ts'
@@ -11,9 +12,11 @@ const HOUR_MS = 3_600_000
 const POINT_MS = 10_000
 const MAX_POINTS = HOUR_MS / POINT_MS + 1
 const MAX_SAMPLES = 30
-/** A rate over a shorter time would be 0, or a spike. */
+/** The minimum interval for computing a rate. A shorter one would give 0 or a spike. */
 const MIN_GAP_MS = 1_000
-/** A scrape each minute leaves no gap. */
+/**
+ * Samples further apart than this leave a gap in the charts. It is long enough for one Prometheus scrape per minute.
+ */
 const MAX_GAP_MS = 75_000
 
 const COLUMNS = [
@@ -31,7 +34,7 @@ const ARRIVALS = COLUMNS.indexOf('arrivals')
 
 interface Point {
   readonly at: number
-  /** In the order of `COLUMNS`. The first point after a gap has `NaN` for its rates. */
+  /** The values, in the order of `COLUMNS`. The first point after a gap has `NaN` for its rates. */
   readonly values: ArrayLike<number>
 }
 
@@ -50,22 +53,23 @@ export class History {
   add(sample: Sample): void {
     const stepMs = sample.at - (this.#samples.at(-1)?.at ?? sample.at)
     if (stepMs < 0 || stepMs > MAX_GAP_MS) this.addGap()
-    // The clock was set back.
+    // Discard all points if the system clock has been set back.
     if (sample.at < this.#lastInstant) this.#pointsAdded = 0
     const samples = this.#samples
-    // Each change through the dashboard adds a sample. Many of them must not push out the samples that give the trend.
+    // Replace the last sample if it came too soon after the one before. Each change through the dashboard adds a
+    // sample, and a burst of those must not evict the samples that the trend needs.
     if ((samples.at(-1)?.at ?? 0) - (samples.at(-2)?.at ?? -Infinity) < MIN_GAP_MS) samples.pop()
     if (samples.push(sample) > MAX_SAMPLES) samples.shift()
     if (sample.at - (this.#lastPoint?.at ?? -Infinity) >= POINT_MS) this.#addPoint(sample)
   }
 
-  /** No rate and no line will join the next sample to the earlier ones. */
+  /** Marks a gap, so that no rate and no chart line connects the next sample to earlier ones. */
   addGap(): void {
     this.#samples = []
     this.#lastPoint = undefined
   }
 
-  /** The rates between the last samples. */
+  /** Returns the arrival and finish rates between the recent samples, for the overview's sparklines. */
   rates(): { arrivals: number[]; finishes: number[] } {
     const rates = this.#samples.flatMap((sample) => {
       const before = this.#sampleBefore(sample)
@@ -74,7 +78,10 @@ export class History {
     return { arrivals: rates.map(([rate]) => rounded(rate)), finishes: rates.map(([, rate]) => rounded(rate)) }
   }
 
-  /** The hour before the last sample. Its end has every sample, so that a chart moves with each of them. */
+  /**
+   * Returns the chart data for the last hour. The most recent part includes every sample, so that a chart updates at
+   * each poll.
+   */
   series(): QueueHistory['series'] {
     const [first, ...others] = this.#samples
     const from = (this.#samples.at(-1)?.at ?? 0) - HOUR_MS
@@ -103,7 +110,7 @@ export class History {
     this.#lastPoint = sample
   }
 
-  /** Oldest first. */
+  /** Returns the points of the ring buffer, oldest first. */
   #points(): Point[] {
     const length = Math.min(this.#pointsAdded, MAX_POINTS)
     return Array.from({ length }, (_, index) => {
@@ -131,7 +138,7 @@ function ratesBetween(
   return [arrived / seconds, finished / seconds, deferred / seconds, died / seconds]
 }
 
-/** Puts a point without values into each gap. */
+/** Inserts an empty point into each gap, so that the chart breaks its line there. */
 function withGaps(points: readonly Point[]): Point[] {
   return points.flatMap((point, index) => {
     const before = points[index - 1]
@@ -140,7 +147,7 @@ function withGaps(points: readonly Point[]): Point[] {
   })
 }
 
-/** More digits would only lengthen the answer. */
+/** Rounds to two decimals, to keep the response small. */
 function rounded(value: number): number {
   return Math.round(value * 100) / 100
 }

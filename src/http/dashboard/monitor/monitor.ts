@@ -1,18 +1,19 @@
 /**
- * Watches a store for all tabs and scrapes together. A request starts a poll if the last one is old, and all requests share it.
- * So the monitor has no timer, and a store that has no visitor gets no load. Its parts, in reading order:
+ * Polls a store on behalf of all dashboard tabs and Prometheus scrapes. A request starts a poll if the last one is old,
+ * and concurrent requests share it. There is no background timer, so a store that nobody watches gets no load. The
+ * files of this folder, in reading order:
  *
- *   monitor.ts           decides when to read, and makes the answers
- *   sampler.ts           one poll over all queues and workflows
- *   watched-queue.ts     the sample and the findings of one queue
- *   watched-workflow.ts  the findings and the numbers of one workflow
+ *   monitor.ts           decides when to poll, and builds the responses
+ *   sampler.ts           performs one poll of all queues and workflows
+ *   watched-queue.ts     the samples and the findings of one queue
+ *   watched-workflow.ts  the findings and the run counts of one workflow
  *   watched-space.ts     the findings of the whole store
- *   run-counts.ts        the number of its runs in each state
- *   history.ts           the last hour of one queue
- *   totals.ts            the counters that only rise
- *   watchdog.ts          ends reads when the store is silent
- *   outage-probe.ts      notices when the store goes down or comes back
- *   metrics.ts           the same in the text format of Prometheus
+ *   run-counts.ts        counts a workflow's runs in each state
+ *   history.ts           the last hour of one queue's counters
+ *   totals.ts            helpers for a queue's cumulative counters
+ *   watchdog.ts          fails reads when the store stops responding
+ *   outage-probe.ts      detects when the store goes down or comes back
+ *   metrics.ts           converts a poll to Prometheus metrics
  */
 
 import type { Backend } from '../../../contract/driver/driver.ts'
@@ -33,13 +34,13 @@ import type { Totals } from './totals.ts'
 import type { Reading, WatchedQueue } from './watched-queue.ts'
 
 const POLL_MS = 2_000
-/** However long a poll takes, the store gets no read for this long after it. */
+/** The minimum pause between the end of one poll and the start of the next, however long a poll takes. */
 const MIN_PAUSE_MS = 1_000
-/** The view of one queue shows the progress of its claims, so its details are never older than this. */
+/** The maximum age of the details of a queue whose page is open, because that page shows the progress of claims. */
 const VIEWED_DETAILS_MS = 1_500
 const MAX_CHANGED = 1_000
 
-/** The input of the metrics. */
+/** The snapshot of the store from which `metrics.ts` builds the metrics. */
 export interface Scrape {
   readonly findings: readonly Finding[]
   /** A queue that cannot be read has no `reading`. */
@@ -55,14 +56,17 @@ export interface Scrape {
   readonly ephemeralTotals: Totals
 }
 
-/** Each method rejects with the store's error while that is down, after a few seconds at most. */
+/**
+ * Serves polled data about a store. While the store is down, its reading methods reject with the store's error within a
+ * few seconds.
+ */
 export class Monitor {
-  /** The kind of store. */
+  /** The kind of store, such as `'sqlite'` or `'redis'`. */
   readonly store: string
   readonly #clock: Clock
   readonly #sampler: Sampler
   #changed = new Set<string>()
-  /** Never rejects. */
+  /** The poll that is currently running. The promise never rejects. */
   #updating: Promise<void> | undefined
   #dueAt = -Infinity
   #sampledAt = 0
@@ -88,7 +92,10 @@ export class Monitor {
     }
   }
 
-  /** Rejects with the code `NOT_FOUND` if the store has no such queue, and with the queue's error if it cannot be read. */
+  /**
+   * Resolves to the details and the chart data of one queue. Rejects with the code `NOT_FOUND` if there is no such
+   * queue, and with the read error if the queue cannot be read.
+   */
   async history(name: string): Promise<QueueHistory> {
     await this.#updating
     const known = this.#sampler.queues.get(name)
@@ -118,11 +125,14 @@ export class Monitor {
     }
   }
 
-  /** Waits for a second poll if a queue has no rates yet. Otherwise a scrape would show a troubled queue as healthy. */
+  /**
+   * Resolves to the data for the metrics. It waits for a second poll if a queue has no rates yet, because a queue with
+   * problems would otherwise look healthy.
+   */
   async scrape(): Promise<Scrape> {
     await this.#refresh(true)
     if (this.#queues.some(({ reading, error }) => !error && !reading?.isDiagnosed)) {
-      // A timer may fire a little early.
+      // Wait 5 ms longer, because a timer may fire slightly early.
       await new Promise<void>((resolve) => this.#clock.after(this.#dueAt - this.#clock.now() + 5, resolve))
       await this.#refresh(true)
     }
@@ -139,13 +149,14 @@ export class Monitor {
     return { findings: space.findings, queues, workflows, schedules, ephemeralTotals }
   }
 
-  /** Makes the next answer read this queue or workflow anew. Takes the name in the store. */
+  /** Makes the next request reread this queue or workflow. `name` is its name in the store. */
   invalidate(name: string): void {
-    // Changes pile up while no tab is open. The next poll reads the counts of the others too.
+    // Limit the set, because changes pile up while nobody polls. The next full poll reads the counters of all queues
+    // anyway.
     if (this.#changed.size < MAX_CHANGED) this.#changed.add(name)
   }
 
-  /** Makes the next answer list the names anew, because this one was removed. */
+  /** Makes the next request reload the list of queue names. Call it after creating or removing the queue `name`. */
   forget(name: string): void {
     this.#sampler.store.expire()
     this.invalidate(name)
@@ -158,7 +169,10 @@ export class Monitor {
     await this.#sampler.close()
   }
 
-  /** A name from the end of a poll has its first sample in the next. */
+  /**
+   * The queues that have been read at least once. A queue that is discovered at the end of a poll is first read in the
+   * next poll.
+   */
   get #queues(): WatchedQueue[] {
     return [...this.#sampler.queues.values()].filter(({ isNew }) => !isNew)
   }
@@ -181,7 +195,8 @@ export class Monitor {
   }
 
   async #refresh(isThorough = false): Promise<void> {
-    // A running update may have begun before the last change, or may leave details out.
+    // Wait for a running poll, and then decide again. That poll may have started before the last change, or may skip
+    // details.
     while (this.#updating !== undefined) await this.#updating
     if (this.#isClosed) throw new ClosedError('the dashboard')
     const isWhole = this.#clock.now() >= this.#dueAt
@@ -201,7 +216,8 @@ export class Monitor {
       () => undefined,
       (error: Error) => error,
     )
-    // Counted from the last due time. Otherwise a tab that asks a little early would get every second poll only.
+    // Schedule from the previous due time, not from now. Otherwise a tab that asks slightly early would get only every
+    // second poll.
     if (isWhole) this.#dueAt = Math.max(this.#dueAt + POLL_MS, this.#clock.now() + MIN_PAUSE_MS)
     this.#updating = undefined
   }
@@ -223,7 +239,10 @@ function summaryOf(queue: WatchedQueue, holders: Holders): QueueSummary {
   }
 }
 
-/** The routed letters that concern a queue, and its findings with those of its letters. */
+/**
+ * Returns the routed dead letters that left a queue or are stored in it, and the queue's findings including those about
+ * these dead letters.
+ */
 function routingOf(name: string, reading: Reading, holders: Holders): Routing & Pick<Reading, 'findings'> {
   const { findings, stats, at } = reading
   const routedFrom = holders.homesIn(name)

@@ -1,8 +1,9 @@
 /**
- * Reports once when a store goes down, and once when it comes back. `millrace serve` prints that.
+ * Detects when a store goes down and when it comes back, so that `millrace serve` can log each change once.
  *
- * A probe of its own decides, because the answers to clients would flap: some come from memory, and one queue may fail alone.
- * It probes only on request, and during an outage. So a server without visitors puts no load on its store.
+ * It uses its own probe request, because the results of client requests would flap: some come from a cache, and a
+ * single queue may fail. It probes only when asked to, and during an outage, so a server without visitors puts no load
+ * on its store.
  */
 
 import type { Backend } from '../../../contract/driver/driver.ts'
@@ -18,7 +19,7 @@ export class OutageProbe {
   readonly onChange: (outage: Error | undefined) => void
   readonly #backend: Backend
   readonly #clock: Clock
-  /** Set from the begin of a pause to the end of the probe behind it. */
+  /** The timer of the pending probe. It stays set until that probe has finished. */
   #timer: Timer | undefined
   #isDown = false
   #isStopped = false
@@ -29,7 +30,7 @@ export class OutageProbe {
     this.#clock = clockOf(backend.scheduler)
   }
 
-  /** All calls within one pause share one probe. */
+  /** Schedules a probe, unless one is already pending. */
   probeSoon(delayMs = PAUSE_MS): void {
     if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void inBackground(() => this.#probe()))
   }
@@ -42,7 +43,7 @@ export class OutageProbe {
   async #probe(): Promise<void> {
     const outage = await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.#read())).then(
       () => undefined,
-      // A refusal is an answer too. The requests that meet it report it.
+      // Any other error proves that the store is reachable. The client requests that hit that error report it.
       (error) => (error instanceof BackendUnavailableError ? error : undefined),
     )
     if (this.#isStopped) return
@@ -52,7 +53,10 @@ export class OutageProbe {
     if (outage) this.probeSoon()
   }
 
-  /** On SQLite only the list leaves an old file as it is. On a server the list is costly. */
+  /**
+   * Makes a cheap request to the store. On SQLite it lists the queues, because any other request would upgrade an old
+   * file. On a server, listing is expensive.
+   */
   #read(): Promise<unknown> {
     const backend = this.#backend
     return backend.features.upgradesOnUse ? backend.queues() : onDriver(backend, '', (driver) => driver.settings({}))

@@ -1,8 +1,8 @@
 /**
- * Reads a whole store: which queues and workflows it has, and how each of them does.
+ * Performs one poll for the `Monitor`: discovers the queues and workflows of a store, and reads the state of each.
  *
- * The counts of all queues come first. The details follow while there is time, and the next polls go on with the rest. So
- * a thousand troubled queues do not hold up the answer.
+ * It reads the counters of all queues first. Then it reads details within a time budget, and leaves the rest to later
+ * polls. So a thousand queues with problems do not delay the response.
  */
 
 import type { Backend, QueueDriver } from '../../../contract/driver/driver.ts'
@@ -21,31 +21,33 @@ import { WatchedWorkflow } from './watched-workflow.ts'
 const LIST_AGE_MS = 5_000
 const SCHEDULES_AGE_MS = 2_000
 const READS_AT_ONCE = 50
-/** After this time, and after the first `READS_AT_ONCE` queues, a poll begins to read no more details. */
+/** The time budget of a poll for reading details. The first `READS_AT_ONCE` queues are read regardless. */
 const DETAILS_BUDGET_MS = 250
 
-/** The reads of an update, besides the list. */
+/** What one poll reads, in addition to the list of names. */
 export interface Scope {
-  /** The counts and the details of these names. */
+  /** The queues and workflows whose counters and details must be reread. */
   readonly changed: ReadonlySet<string>
-  /** The counts of all queues, and the details that they need, within the budget. */
+  /** If `true`, the poll reads the counters of all queues, and outdated details within the time budget. */
   readonly isWhole: boolean
-  /** All details that are needed and the counts of runs, however long that takes. */
+  /** If `true`, the poll reads all outdated details and the run counts, without a time budget. */
   readonly isThorough: boolean
 }
 
 export class Sampler {
-  /** Sorted by name. */
+  /** The workflows of the store, sorted by name. */
   workflows: ReadonlyMap<string, WatchedWorkflow> = new Map()
-  /** The findings of each `Schedules`. Only a scrape reads them, because the page has the list of schedules. */
+  /**
+   * The findings of each `Schedules`. Only metrics scrapes read them, because the web UI has its own list of schedules.
+   */
   schedules: readonly { readonly name: string; readonly findings: readonly Finding[] }[] = []
-  /** The sum of all ephemeral queues since the first poll, also of those that are gone. */
+  /** The summed totals of all ephemeral queues since the first poll, including queues that have since been deleted. */
   ephemeralTotals: Totals = NO_TOTALS
   readonly #backend: Backend
   readonly #clock: Clock
   readonly store: StoreReader<WatchedQueue>
   readonly space: WatchedSpace
-  /** Without an open driver, the backend would disconnect after each list of an empty store. */
+  /** A driver that is only kept open so that the backend stays connected while the store has no queues. */
   #connection: QueueDriver | undefined
   #hasSampled = false
   #schedulesAt = -Infinity
@@ -71,10 +73,13 @@ export class Sampler {
     return hasAny && Math.abs(this.now() - this.#schedulesAt) >= SCHEDULES_AGE_MS
   }
 
-  /** Epoch milliseconds. The monotonic clock would lag behind the store's instants after a sleep of the host. */
+  /**
+   * Returns the wall-clock time. The monotonic clock would lag behind the store's timestamps after the host has been
+   * suspended.
+   */
   readonly now = (): number => Math.round(this.#backend.scheduler?.now() ?? Date.now())
 
-  /** Rejects if the store is down. */
+  /** Performs one poll. Rejects if the store is down. */
   async update(scope: Scope): Promise<void> {
     this.#connection ??= this.#backend.open('', { close: () => this.close() })
     try {
@@ -116,12 +121,16 @@ export class Sampler {
     await this.#tally(scope)
     if (scope.isThorough && this.needsSchedules) await this.#readSchedules()
     if (!hasLostQueue && !isAllFailed) return
-    // A deleted queue answers with zeros. And if the list fails too, the fault is in the store and not in each queue.
+    // Reload the list of names. A deleted queue just returns zeros, and if listing fails too, the whole store is down
+    // rather than each queue.
     this.store.expire()
     await this.#follow()
   }
 
-  /** Reads the details of the changed queues, and then the oldest of the others. */
+  /**
+   * Reads the details of the changed queues, and then of the queues whose details are oldest, while the time budget
+   * lasts.
+   */
   async #check(queues: readonly WatchedQueue[], { changed, isThorough }: Scope): Promise<void> {
     const urgent = queues.filter(({ name }) => changed.has(name))
     const others = queues.filter(({ name, needsDetails }) => needsDetails && !changed.has(name))
@@ -133,7 +142,10 @@ export class Sampler {
     })
   }
 
-  /** Counts the runs of the changed workflows, and then those with the oldest numbers while there is time. */
+  /**
+   * Counts the runs of the changed workflows, and then of the workflows whose counts are oldest, while the time budget
+   * lasts.
+   */
   async #tally({ changed, isWhole }: Scope): Promise<void> {
     const workflows = [...this.workflows.values()]
     const urgent = workflows.filter(({ name }) => changed.has(name))
@@ -162,7 +174,8 @@ export class Sampler {
     for (const queue of this.queues.values()) {
       const stats = queue.reading?.stats
       if (!stats) continue
-      // The totals of the first poll do not count. Otherwise they would look like a burst after each start of the server.
+      // Use the first poll's totals as the baseline. Otherwise they would look like a burst after each start of the
+      // server.
       queue.counted ??= this.#hasSampled ? NO_TOTALS : stats
       if (!queue.isEphemeral) continue
       this.ephemeralTotals = addGrowth(this.ephemeralTotals, queue.counted, stats)
@@ -170,7 +183,7 @@ export class Sampler {
     }
   }
 
-  /** Begins to watch the new names, and forgets those that are gone. */
+  /** Updates the set of watched queues and workflows from the store's list of names. */
   async #follow(): Promise<void> {
     await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.store.beginPoll()))
     const [{ names }, { workflows }] = [this.store, this]

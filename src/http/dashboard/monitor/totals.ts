@@ -1,5 +1,6 @@
 /**
- * The counters of a queue that only rise, unless the store makes the queue anew.
+ * Helpers for a queue's cumulative counters, such as `ackedTotal`. These only increase, unless the queue is deleted and
+ * created again. The monitor uses them to detect such a reset, and to sum up ephemeral queues.
  */
 import type { QueueStats } from '../../../contract/driver/driver.ts'
 
@@ -20,7 +21,7 @@ export function isSameTotals(from: Totals, to: Totals): boolean {
   return TOTALS.every((name) => to[name] === from[name])
 }
 
-/** Adds to `sum` what a queue has counted between two samples. */
+/** Adds the increase of a queue's totals between two samples to `sum`. After a reset, the increase counts from zero. */
 export function addGrowth(sum: Totals, from: Totals, to: Totals): Totals {
   const base = hasRestarted(from, to) ? NO_TOTALS : from
   return Object.fromEntries(TOTALS.map((name) => [name, sum[name] + to[name] - base[name]])) as Totals

@@ -1,7 +1,8 @@
 /**
- * Ends a batch of reads when the store has stopped answering.
+ * Fails a group of reads when the store has stopped responding, so that the dashboard's polls do not hang.
  *
- * It limits the silence and not the whole time, because a healthy store may need long for many queues.
+ * It limits the time since the last response and not the total time, because a healthy store may need long for many
+ * queues.
  */
 
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
@@ -10,7 +11,7 @@ import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 const MAX_SILENCE_MS = 3_000
 const CHECK_MS = 500
 
-/** Runs `work` with a watchdog of its own. So one queue that never answers does not end the reads of a later batch. */
+/** Runs `work` with a new watchdog, so that a queue which never responds does not fail the reads of a later group. */
 export async function withWatchdog<T>(clock: Clock, work: (watchdog: Watchdog) => Promise<T>): Promise<T> {
   const watchdog = new Watchdog(clock)
   try {
@@ -22,10 +23,13 @@ export async function withWatchdog<T>(clock: Clock, work: (watchdog: Watchdog) =
 
 export class Watchdog {
   readonly #clock: Clock
-  /** The function that rejects each pending read. */
+  /** The `reject` function of each pending read. */
   readonly #pending = new Set<(error: Error) => void>()
   #timer: Timer
-  /** Counted in checks, so that the time in which this process was busy is no silence. */
+  /**
+   * The time since the last response. It counts timer ticks, so that a blocked event loop does not look like a silent
+   * store.
+   */
   #silentMs = 0
   #error: Error | undefined
 
@@ -34,7 +38,10 @@ export class Watchdog {
     this.#timer = clock.after(CHECK_MS, this.#check)
   }
 
-  /** Settles as the read does, or rejects with `BackendUnavailableError` after the silence. Then it starts no more reads. */
+  /**
+   * Runs `read`, but rejects with `BackendUnavailableError` if the store is silent for `MAX_SILENCE_MS`. After that, it
+   * rejects without starting new reads.
+   */
   async guard<T>(read: () => Promise<T>): Promise<T> {
     if (this.#error) throw this.#error
     const answer = read()

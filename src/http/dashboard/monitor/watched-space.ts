@@ -1,5 +1,6 @@
 /**
- * The findings of the whole store. To name what fills a store takes reads of all its queues, so a poll waits only a moment for them.
+ * Caches the findings of the whole store, such as low free space, for the monitor. Finding out what fills a store means
+ * reading all its queues, so a poll waits only briefly, and the diagnosis finishes in the background.
  */
 
 import type { Backend } from '../../../contract/driver/driver.ts'
@@ -15,7 +16,7 @@ export class WatchedSpace {
   readonly backend: Backend
   readonly clock: Clock
   findings: readonly Finding[] = [{ ...partlyRead('The limits of the store', 'Wait a moment.'), isOfStore: true }]
-  /** Infinite while a diagnosis runs. */
+  /** When the next diagnosis is due. It is `Infinity` while a diagnosis is running. */
   #dueAt = Number.NEGATIVE_INFINITY
 
   constructor(backend: Backend, clock: Clock) {
@@ -23,7 +24,7 @@ export class WatchedSpace {
     this.clock = clock
   }
 
-  /** Never rejects. */
+  /** Starts a diagnosis if one is due, and waits for it for up to `MAX_WAIT_MS`. Never rejects. */
   async update(): Promise<void> {
     if (this.clock.now() < this.#dueAt) return
     this.#dueAt = Number.POSITIVE_INFINITY

@@ -1,5 +1,6 @@
 /**
- * One workflow under watch. Its diagnosis reads a sample of the runs, so it serves for several polls.
+ * The monitor's state for one workflow: its findings and its run counts. They are expensive to read, so they are cached
+ * across polls. `sampler.ts` updates them.
  */
 import type { Backend } from '../../../contract/driver/driver.ts'
 import type { WorkflowFinding } from '../../../contract/monitoring/finding.ts'
@@ -14,23 +15,29 @@ import type { Watchdog } from './watchdog.ts'
 
 const FINDINGS_MS = 10_000
 const COUNTS_MS = 30_000
-/** A tally serves so long for each run in it. So a small workflow is live, and a large one costs the store little. */
+/**
+ * The overview's run counts are cached for this long per counted run. So a small workflow is live, and a large one
+ * causes little load.
+ */
 const TALLY_MS_PER_RUN = 3
 
 export class WatchedWorkflow {
   readonly name: string
   talliedAt = 0
-  /** Empty until a scrape wants them, and while they cannot be read. */
+  /** The run counts for the metrics. Empty until the first scrape, and while they cannot be read. */
   counts: readonly RunCount[] = []
   readonly #backend: Backend
   #findings: readonly WorkflowFinding[] | undefined
   #tally: RunTally | undefined
-  /** The counters of the workflow's queue before the tally. Each change of a run changes them. */
+  /**
+   * The counters of the workflow's queue at the last count. If they are unchanged, no run has changed, so the count is
+   * reused.
+   */
   #talliedCounters: string | undefined
   #readAt = -Infinity
   #countedAt = -Infinity
 
-  /** `name` is that of the workflow's queue. */
+  /** `name` is the name of the workflow's internal queue, including its `@workflow/` prefix. */
   constructor(name: string, backend: Backend) {
     this.name = name
     this.#backend = backend
@@ -46,7 +53,10 @@ export class WatchedWorkflow {
     return Math.abs(now - this.talliedAt) >= runs * TALLY_MS_PER_RUN
   }
 
-  /** Never rejects. After a failure the workflow has no numbers, because old ones would look live. */
+  /**
+   * Counts the runs for the overview. It never rejects. After a failure it clears the counts, because old numbers would
+   * look current.
+   */
   async tally(watchdog: Watchdog, now: number): Promise<void> {
     const read = async (records: Records) => {
       const { ready, delayed, claimed, enqueuedTotal, ackedTotal, forwardedTotal } = await records.queue.driver.stats()
@@ -64,7 +74,10 @@ export class WatchedWorkflow {
     return Math.abs(now - this.#countedAt) >= COUNTS_MS
   }
 
-  /** Never rejects, because `update` reports a workflow that cannot be read. */
+  /**
+   * Counts the runs for the metrics, if that is due. It ignores failures, because `update` reports a workflow that
+   * cannot be read.
+   */
   async count(watchdog: Watchdog, now: number): Promise<void> {
     if (!this.needsCounts(now)) return
     const name = this.name.slice(WORKFLOW.length)
@@ -72,7 +85,10 @@ export class WatchedWorkflow {
     this.#countedAt = now
   }
 
-  /** Never rejects: a failure becomes a finding, because a workflow without one counts as healthy. */
+  /**
+   * Refreshes the findings if they are old or the workflow has changed. A read error becomes a finding, because a
+   * workflow without findings counts as healthy.
+   */
   async update(watchdog: Watchdog, now: number, isChanged: boolean): Promise<void> {
     if (!isChanged && Math.abs(now - this.#readAt) < FINDINGS_MS) return
     const name = this.name.slice(WORKFLOW.length)

@@ -1,5 +1,6 @@
 /**
- * Groups the dead letters of a queue by their error: its own, and those that other queues have routed to it.
+ * The route `dead-groups`: groups a queue's dead letters by error. It covers the queue's own dead letters, and those
+ * that other queues have routed to it.
  */
 import type { StoredDeadLetter } from '../../../contract/driver/driver.ts'
 import { RoutedGroups } from '../../../diagnosis/dead/groups.ts'
@@ -17,7 +18,10 @@ type Own = Omit<DeadGroups, 'routed' | 'isRoutingCut'>
 
 const NO_OWN: Own = { groups: [], searched: 0, total: 0, diedUntil: 0 }
 
-/** With `origin`, it groups only the letters that that queue has routed here. */
+/**
+ * Groups the dead letters of a queue. With `origin`, it groups only the dead letters that were routed here from that
+ * queue.
+ */
 export function groupDeadLetters(
   context: RouteContext,
   { text, origin }: ErrorFilter & { readonly origin?: string },
@@ -30,7 +34,7 @@ export function groupDeadLetters(
       : groupLettersOf(origin, routed, scan, { text }))
     const isCut = scan.isSpent
     const homes = await Array.fromAsync(routed.homes, async ({ home, areRows, letters }) => {
-      // A scan that is cut has not met the newest routed letter.
+      // A scan that stopped early has not seen the newest routed dead letter, so use the current time as the bound.
       const diedUntil = Math.max(letters.lastAt, isCut ? Date.now() : 0)
       return {
         origin: home,
@@ -48,7 +52,10 @@ export function groupDeadLetters(
   return shareScan(context, ['dead-groups', text, origin], read, countsOf)
 }
 
-/** A dead letter of this queue may be a routed letter too. */
+/**
+ * Groups the queue's own dead letters. It also adds them to `routed` if they were routed here from another queue before
+ * they failed again.
+ */
 async function groupOwn(scan: Scan, view: View, routed: RoutedGroups<Stored>, text: string | undefined): Promise<Own> {
   const { dead } = await scan.stats()
   let [searched, diedUntil] = [0, 0]
@@ -62,7 +69,10 @@ async function groupOwn(scan: Scan, view: View, routed: RoutedGroups<Stored>, te
   return { ...(await largestOf(groups, scan, view)), searched, total: Math.max(dead, searched), diedUntil }
 }
 
-/** An open tab repeats the scan all day. So it fetches only the payloads that it shows. */
+/**
+ * Returns the largest groups, each with its newest message. Only those messages' payloads are loaded, because an open
+ * tab repeats this scan all day.
+ */
 async function largestOf(
   letters: ErrorGroups<Stored>,
   scan: Scan,

@@ -1,5 +1,6 @@
 /**
- * Counts, requeues or purges dead letters, one bounded step with each request. The cursor holds all state of a scan.
+ * Counts, requeues or purges a queue's own dead letters, one bounded batch ("step") per request, for `requeue.ts`. The
+ * `after` cursor holds all the state, so the server keeps none.
  */
 import { InvalidOptionError } from '../../../contract/errors/errors.ts'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/validation/check-options.ts'
@@ -19,7 +20,10 @@ const ids: Rule = (value, field) => {
   for (const [index, id] of value.entries()) name(id, `${field}[${index}]`)
 }
 
-/** An empty text is a part of every error. So a form that was left empty would purge all dead letters. */
+/**
+ * Requires a non-empty string. An empty filter matches every error, so an empty form field would otherwise purge all
+ * dead letters.
+ */
 export const filledText: Rule = (value, field) => {
   if (typeof value !== 'string' || value === '') throw new InvalidOptionError(field, value, 'a non-empty string')
 }
@@ -41,14 +45,14 @@ export const SELECTION = {
   } satisfies Rules<DeadSelection>,
 }
 
-/** Without a verb it only counts. */
+/** Processes one batch of dead letters. Without a `verb`, it only counts them. */
 export function takeStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
   return readsOf(context).admit(() => runStep(context, selection, verb))
 }
 
 async function runStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
   const { ids, error, text, after, limit = verb && MAX_STEP_LETTERS } = selection
-  // The cursor of a count stands behind letters that a change must still meet.
+  // Bind the cursor to `verb`, because a cursor from a count would make a requeue or a purge skip dead letters.
   const listing = [context.name, verb, ids, error, text]
   const from = after === undefined ? undefined : decodeCursor<ScanPosition>(listing, after)
   const { count, lastDeadAt, next } = await stepThroughDead(await scanOf(context), { ...selection, limit }, verb, from)

@@ -1,5 +1,6 @@
 /**
- * Shows the messages of a queue: a page of them, and one by its id.
+ * The routes that list the messages of a queue, count those of a key, show one message, and rerun a finished one. It
+ * also has the scan helpers that other routes use.
  */
 
 import type { Enqueued } from '../../../contract/api/queue.ts'
@@ -22,7 +23,7 @@ import { showListed, showWhole, type View } from './show.ts'
 export const STATES = ['ready', 'delayed', 'claimed', 'dead', 'finished'] as const satisfies MessageState[]
 export const DEFAULT_ROWS = 50
 export const MAX_ROWS = 100
-/** The bounds of a scan limit its groups. */
+/** Grouping options without a limit on groups. The scan's own budget already bounds their number. */
 export const ALL_GROUPS = { maxGroups: Number.POSITIVE_INFINITY }
 
 interface Listing {
@@ -30,7 +31,7 @@ interface Listing {
   readonly key?: string
 }
 
-/** A message, or with `number` one of several in the history that had this id. */
+/** Identifies a message by its id. `number` selects one of several history entries with that id. */
 interface MessageQuery {
   readonly id: string
   readonly number?: number
@@ -57,7 +58,7 @@ export async function listMessages(context: RouteContext, query: PageQuery): Pro
   })
 }
 
-/** No store counts the messages of one key in each state, so this reads those of all keys. */
+/** Counts the messages of one key in one state. It reads the messages of all keys, because no store has that count. */
 export function countKey(context: RouteContext, { key, state = 'ready', after }: PageQuery): Promise<KeyCount> {
   const listing = [context.name, 'count-key', state, key]
   let next = after === undefined ? undefined : decodeCursor<string>(listing, after)
@@ -109,7 +110,7 @@ export async function describeMessage(context: RouteContext, { id, number }: Mes
   }
 }
 
-/** The name comes from a header, so the store may not have that queue. */
+/** Whether a queue uses the JSON codec. The name comes from a message header, so the queue may not exist. */
 function takesJson(context: RouteContext, queue: string): Promise<boolean> {
   return context.queue(queue).then(
     (home) => insideOf(home).codec?.name === 'json',
@@ -126,7 +127,11 @@ export async function rerunMessage(
   return copy
 }
 
-/** `countsOf` names the counts on which an answer depends. Default: all. */
+/**
+ * Runs a bounded scan of the queue, and shares its result among requests with the same `key`. `countsOf` names the
+ * counters whose change makes a cached result stale. By default, those are `enqueuedTotal` and the counts of all
+ * states.
+ */
 export async function shareScan<R extends object>(
   context: RouteContext,
   key: unknown,

@@ -1,6 +1,4 @@
-/**
- * Pauses and resumes a queue, a key or a workflow.
- */
+/** The dashboard's routes that pause and resume a queue, a key or a workflow. */
 import { onRecords, onWorkflow } from '../../../diagnosis/open.ts'
 import { endWaits } from '../../../queue/one-key.ts'
 import { resumeSeen, type SeenPauses } from '../../../queue/resume.ts'

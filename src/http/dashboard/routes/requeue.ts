@@ -1,6 +1,6 @@
 /**
- * The routes `count-dead`, `requeue-dead` and `purge-dead`. With `from` they work on the letters that have moved to another
- * queue, and with `payload` they repair one letter. `dead-steps.ts` does the rest.
+ * The routes `count-dead`, `requeue-dead` and `purge-dead`. This file handles two cases: dead letters that were routed
+ * to another queue (`from`), and replacing one dead letter's `payload`. `dead-steps.ts` handles the plain case.
  */
 import { Encoded, textOf } from '../../../contract/codecs/codec.ts'
 import { describeValue } from '../../../contract/errors/errors.ts'
@@ -55,12 +55,14 @@ export async function purgeDead(context: RouteContext, selection: RoutedSelectio
 }
 
 export async function requeueDead(context: RouteContext, given: DeadRequeue): Promise<DeadStep> {
-  // Many clients write `null` for a field that they leave out.
+  // Treat `payload: null` as absent unless `hasPayload` is set, because many clients serialise an omitted field as
+  // `null`.
   const isNull = !given.hasPayload && given.payload instanceof Encoded && textOf(given.payload.bytes) === 'null'
   const request = isNull ? { ...given, payload: undefined } : given
   const { from, payload, ids: [id = ''] = [] } = request
   if (from === undefined && payload === undefined) return takeStep(context, request, 'requeueDead')
-  // The queue gets a payload from outside, because any producer of `from` can write the headers of a letter.
+  // Require the `push` permission, because this puts outside data into the queue: any producer of `from` can forge a
+  // dead letter's headers.
   await context.authorize('push')
   if (from !== undefined) return sendBack(context, request, from)
   const bytes = await encodeRepair(context, request)
@@ -107,14 +109,14 @@ async function encodeRepair(context: RouteContext, { ids, payload }: DeadRequeue
   throw new Refusal('PAYLOAD', `${cause}. Call deadLetters.requeue() in a program with that codec`)
 }
 
-/** Gives the job the next selected letters. Fulfils with the place where the next step goes on. */
+/** Passes the next batch of selected dead letters to the job. Resolves to the cursor for the next request. */
 async function stepThrough(
   context: RouteContext,
   selection: RoutedSelection,
   job: RoutedJob,
 ): Promise<Pick<DeadStep, 'after' | 'isDone'>> {
   const { ids, error, text, after } = selection
-  // The letters outlast their home.
+  // Use only the original queue's name, and do not open it, because it may have been removed.
   const { name: home, signal, hidePayloads } = context
   const listing = [home, job.holder.name, job.verb, ids, error, text]
   const from = after === undefined ? undefined : decodeCursor<RoutedPosition>(listing, after)

@@ -1,7 +1,8 @@
 /**
- * Groups, lists, runs and gives up the messages that wait for a retry.
+ * The routes that group, list, run and give up the messages that wait for a retry.
  *
- * A change names each retry with its `dueAt`, and takes no cursor. A retry that fails again could come once more behind any cursor.
+ * To run or give up retries, the client lists each with its `dueAt` instead of passing a cursor. With a cursor, a retry
+ * that failed again could reappear further on, and be changed twice.
  */
 
 import type { RetryEnd } from '../../../contract/driver/waiting-retries.ts'
@@ -48,7 +49,7 @@ export function listRetries(context: RouteContext, query: RetryQuery): Promise<R
     const letterLimit = query.after === undefined && (await readLetterLimit(scan.open))
     const running = query.after === undefined && (await countRunning(scan, { error: query.error }))
     const step = { ...(await listStep(scan, query)), ...(letterLimit && { letterLimit }), ...(running && { running }) }
-    // The count comes after the scan, so that no listed retry can stem from a colleague's click.
+    // Compare the counter after the scan, so that no listed retry can result from another operator's concurrent action.
     const seen = query.endedRetriesTotal
     if (seen === undefined || seen === ((await scan.stats()).endedRetriesTotal ?? 0)) return step
     readsOf(context).invalidate(context.name)
@@ -64,7 +65,7 @@ async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promi
   return { retries, ...(others > 0 && { others }), ...(next !== undefined && { after: encodeCursor(listing, next) }) }
 }
 
-/** Returns the route that ends the waits of the given retries in this state. */
+/** Returns the handler of the route that moves the listed retries to the state `end`: ready or dead. */
 export function endingAs(end: RetryEnd) {
   return async (context: RouteContext, { retries, error, endedRetriesTotal }: ListedRetries): Promise<EndedRetries> =>
     endChosenRetries(await scanOf(context), { retries, choice: { error }, endedRetriesTotal }, end)

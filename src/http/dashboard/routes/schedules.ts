@@ -1,6 +1,4 @@
-/**
- * Lists the schedules of a store, pauses and resumes one, and runs one now.
- */
+/** The dashboard's routes that list the schedules of a store, pause or resume a schedule, and run one now. */
 
 import type { Enqueued } from '../../../contract/api/queue.ts'
 import { describeValue, InvalidOptionError } from '../../../contract/errors/errors.ts'
@@ -39,7 +37,7 @@ export function listSchedules(context: RouteContext): Promise<ScheduleList> {
   })
 }
 
-/** As every listing, it shows no headers. */
+/** Converts a schedule to a list row. Like every listing, it omits the headers, and shortens the error. */
 function shortened({
   options: { headers: _, ...options },
   lastError,
@@ -74,7 +72,10 @@ async function change<R>(context: RouteContext, name: string, work: (schedules: 
   }
 }
 
-/** An abort closes the object, which ends a listing at its next read. */
+/**
+ * Opens a `Schedules`, runs `work` on it, and closes it. An abort closes it early, which stops a listing at its next
+ * read.
+ */
 async function onSchedules<R>(
   { backend, signal }: Pick<RouteContext, 'backend'> & { readonly signal?: AbortSignal },
   owner: string,

@@ -1,5 +1,6 @@
 /**
- * Searches the messages of a queue, one bounded step with each request. The cursor holds all state of a search.
+ * The route `search`: searches the messages of a queue, one bounded batch per request. The `after` cursor holds all the
+ * state, so the server keeps none.
  */
 import { originOf } from '../../../contract/reserved/origin.ts'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.ts'
@@ -35,7 +36,8 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
   return shareScan(context, [listing, after], async (scan, view) => {
     const counts = await countsOf(scan)
     const all = (origin ?? originId) === undefined ? STATES : LETTER_STATES
-    // The smallest state comes first. Otherwise a long backlog would use up the scan before the few dead letters.
+    // Search the state with the fewest messages first. Otherwise a long backlog would use up the budget before the few
+    // dead letters.
     const states = state ? [state] : all.toSorted((one, other) => counts[one] - counts[other])
     const messages: Message[] = []
     const fits = (stored: Stored) => hasFailedSo(stored, query) && (!text || mentions(stored, text, view.hidePayloads))
@@ -55,15 +57,15 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
     take(newest.filter(isOther))
     const searched = position.searched + newest.length
     const counted = states.reduce((sum, each) => sum + counts[each], 0)
-    // No store counts the messages of one key.
+    // The store has no count per key, so a completed search by key reports what it has read as the total.
     const total = isDone && key !== undefined ? searched : Math.max(counted, searched)
     return { messages, searched, total, ...(!isDone && { next: encodeCursor(listing, position) }) }
   })
 }
 
 /**
- * Whether a message has the error of the query. With `origin` or `originId`, the message must be a routed letter that
- * has failed in that queue, or under that id.
+ * Whether a message has the error of the query. With `origin` or `originId`, the message must also be a routed dead
+ * letter from that queue, or with that original id.
  */
 function hasFailedSo(stored: Stored, { error, origin, originId }: SearchQuery): boolean {
   if ((origin ?? originId) === undefined) return fitsError(lastErrorOf(stored), { error })

@@ -1,8 +1,10 @@
 /**
- * Lets requests share a costly read, so that ten tabs cost the store what one does.
+ * Caches the dashboard's expensive reads, and shares them among requests, so that ten browser tabs load the store no
+ * more than one.
  *
- * An answer is kept ten times as long as its read took. So one scan keeps the store busy for a tenth of the time at most.
- * The dashboard polls each view, so a quick one follows the store. A kept answer is marked as stale when the store's counts have changed.
+ * A result is cached for ten times as long as its read took, between 1 and 20 s. So a repeated scan keeps the store
+ * busy for about a tenth of the time, and a fast view stays nearly live. A cached result is marked as stale once the
+ * store's counters have changed.
  */
 import { abortable } from 'abort-controller-x'
 import type { QueueStats } from '../../../contract/driver/driver.ts'
@@ -21,10 +23,10 @@ const MIN_KEEP_MS = 1_000
 const MAX_KEEP_MS = 20_000
 const ALL_COUNTS = ['ready', 'delayed', 'claimed', 'dead', 'enqueuedTotal'] as const
 
-/** The dashboard asks again after this time, so a younger answer counts as live. */
+/** The web UI's polling interval. A cached result younger than this is never marked as stale. */
 const LIVE_MS = 2_000
 
-/** `hasChanged` compares cheap counts with those from before the read. */
+/** The result of a read, with a cheap check of whether the store's counters have changed since before that read. */
 interface Followed<R> {
   readonly answer: R
   hasChanged(): Promise<boolean>
@@ -33,12 +35,12 @@ interface Followed<R> {
 type ReadStore<R> = (signal: AbortSignal) => Promise<R>
 
 interface Read {
-  /** The queue, workflow or schedules that it reads. */
+  /** The name of the queue, workflow or `Schedules` that is read. */
   readonly name: string
   readonly answer: Promise<unknown>
   readonly stop: AbortController
   waiters: number
-  /** An instant of `performance.now()`. Absent while the read runs. */
+  /** When the cached result expires, as a `performance.now()` time. Absent while the read is running. */
   keptUntil?: number
 }
 
@@ -47,9 +49,11 @@ class SharedReads {
   #running = 0
 
   /**
-   * Fulfils with the answer of `read`, or of an earlier one with the same key. The read aborts when its last request has gone.
+   * Resolves to the result of `read`, or of a running or cached read with the same `key`. The read is aborted when all
+   * requests that wait for it have been aborted.
    *
-   * `waitMs` is the time in which the read only waits. That costs the store nothing, so it keeps the answer no longer.
+   * `waitMs` is the time for which the read only sleeps. That costs the store nothing, so it does not extend the
+   * caching time.
    */
   async share<R>({ name, signal }: RouteContext, key: unknown, read: ReadStore<R>, waitMs = 0): Promise<R> {
     signal.throwIfAborted()
@@ -68,7 +72,7 @@ class SharedReads {
     }
   }
 
-  /** As `share`, for the answer of a view. */
+  /** Like `share`, but adds `staleFrom` to a cached result if the store has changed since it was read. */
   async follow<R extends object>(context: RouteContext, key: unknown, read: ReadStore<Followed<R>>): Promise<R & Kept> {
     const { answer, hasChanged, at, endedAt } = await this.share(context, key, async (signal) => {
       const at = Date.now()
@@ -78,7 +82,10 @@ class SharedReads {
     return isStale ? { ...answer, staleFrom: at } : answer
   }
 
-  /** Runs a scan, shared or not. Throws a `Refusal` at once if too many are running. */
+  /**
+   * Runs a scan, whether shared or not. Throws a `Refusal` immediately if `MAX_RUNNING_READS` scans are already
+   * running.
+   */
   admit<R>(scan: () => Promise<R>): Promise<R> {
     if (this.#running >= MAX_RUNNING_READS)
       throw new Refusal('BUSY', `${MAX_RUNNING_READS} other listings and searches are running: try again later`)
@@ -86,7 +93,10 @@ class SharedReads {
     return scan().finally(() => this.#running--)
   }
 
-  /** Forgets the reads of one name, or all. Also the running ones, because they may have missed the change. */
+  /**
+   * Drops the cached reads of one name, or all of them. Running reads are dropped too, because they may have missed the
+   * change.
+   */
   invalidate(name?: string): void {
     for (const [id, read] of this.#reads) if (name === undefined || read.name === name) this.#reads.delete(id)
   }
@@ -126,7 +136,7 @@ export async function noteCounts(
   }
 }
 
-/** Each dashboard has a monitor of its own. */
+/** The cache of each dashboard, keyed by its monitor, which is unique to that dashboard. */
 const ofMonitor = new WeakMap<object, SharedReads>()
 
 export function readsOf({ monitor }: RouteContext): SharedReads {

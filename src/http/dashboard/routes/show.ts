@@ -1,5 +1,6 @@
 /**
- * Makes the `Message` of an answer. It decodes no payload, so it needs no codec and rounds no number.
+ * Converts stored messages to the `Message` objects in the dashboard's responses. Payloads are passed on as text
+ * without decoding, so this needs no codec, and rounds no number.
  */
 import { isUtf8 } from 'node:buffer'
 import { StringDecoder } from 'node:string_decoder'
@@ -21,12 +22,12 @@ const MAX_SHOWN_BYTES = 262_144
 
 export interface View {
   readonly queue: string
-  /** The queue has the codec for JSON. */
+  /** `true` if the queue uses the JSON codec. */
   readonly isJson: boolean
   readonly hidePayloads: boolean
 }
 
-/** A row of a listing. It has no headers, and only the beginnings of its payload and of its last error. */
+/** Converts a message to a row of a listing: without headers, and with its payload and last error truncated. */
 export function showListed(stored: Stored, view: View): Message {
   const error = lastErrorOf(stored)
   const errors = error === undefined ? [] : [headlineOf(error)]
@@ -49,7 +50,7 @@ export function showWhole(stored: Stored & { readonly stack?: string }, view: Vi
   }
 }
 
-/** A claim without progress shows its cursor instead. */
+/** Converts a claim for the table of oldest claims. If it has no progress value, its cursor is shown instead. */
 export function showClaim(seen: SeenClaim): QueueHistory['claims'][number] {
   const { quietSince: _, waitsUntil: __, cursor, progress = advancedIn(cursor), ...claim } = seen
   const parts = describeParts(seen)
@@ -61,7 +62,10 @@ export function lastErrorOf(stored: Stored): string | undefined {
   return 'reason' in stored ? stored.reason : newestErrorOf(stored)
 }
 
-/** Oldest first. A letter may die of another reason than its last attempt: its time to live has ended, say. */
+/**
+ * Returns a message's errors, oldest first. The final reason is appended if it differs from the last attempt's error,
+ * as when the TTL expired.
+ */
 function errorsOf(stored: Stored): readonly string[] {
   const errors = 'errors' in stored ? stored.errors : []
   const last = 'reason' in stored || 'endedAt' in stored ? lastErrorOf(stored) : stored.lastError
@@ -110,7 +114,7 @@ function resultOf(stored: Uint8Array, maxBytes: number): Content {
 export function contentOf(stored: Uint8Array, isJson: boolean, maxBytes = MAX_LISTED_BYTES): Content {
   const head = asBuffer(stored).subarray(0, maxBytes)
   const size = { bytes: stored.byteLength, isCut: stored.byteLength > maxBytes }
-  // The decoder keeps back a letter that the cut has split.
+  // `StringDecoder` drops a multi-byte character that the truncation has split.
   const text = new StringDecoder().write(head)
   if (!isUtf8(stored) || /[^\P{Cc}\t\r\n\x7f-\x9f]/u.test(text))
     return { format: 'base64', text: head.toString('base64'), ...size }

@@ -1,6 +1,6 @@
 /**
- * The dead letters of one queue, grouped by their error. With `error` in the address, one group and its letters. With
- * `search`, the letters that contain a text.
+ * The view of one queue's dead letters, grouped by error. With `error` in the URL, it shows one group and its dead
+ * letters. With `search`, it shows the dead letters that contain a text.
  */
 import type { DeadGroups, QueueHistory } from '../../../http/dashboard/answers.ts'
 import { LinkButton, SearchField } from '../../parts/controls.tsx'
@@ -67,7 +67,10 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
   )
 }
 
-/** "No dead letters" would be wrong beside routed ones. */
+/**
+ * Whether to show the card of the queue's own dead letters. If it is empty, its "No dead letters" would be misleading
+ * next to routed ones.
+ */
 function showsOwn({ total, routed }: DeadGroups, holders: readonly string[]): boolean {
   return total > 0 || (!routed && holders.length === 0)
 }
@@ -104,7 +107,10 @@ interface AllGroupsProps {
   gap: string | false | undefined
 }
 
-/** The buttons stand in the card, because they leave the letters of the other cards alone. */
+/**
+ * The card of the queue's own dead letters. The bulk buttons are inside it, because they do not affect the routed dead
+ * letters in other cards.
+ */
 function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
   const { groups, ungrouped, searched, total, routed, diedUntil } = found
   const errors = counted(groups.length, 'error')
@@ -156,7 +162,7 @@ function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
 interface OneGroupProps {
   queue: string
   error: string
-  /** The group is one of the letters that this queue has routed. */
+  /** If set, the group consists of dead letters that were routed here from this queue. */
   origin: string | undefined
   found: DeadGroups
   holders: readonly string[]

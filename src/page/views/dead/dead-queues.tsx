@@ -1,4 +1,6 @@
-/** The queues that have dead letters, their own or routed ones. */
+/**
+ * The "Dead letters" page: lists all queues that have dead letters, including dead letters that were routed elsewhere.
+ */
 import type { Overview, QueueSummary } from '../../../http/dashboard/answers.ts'
 import { LinkButton } from '../../parts/controls.tsx'
 import { Heading } from '../../parts/layout.tsx'
@@ -24,7 +26,10 @@ export function DeadQueuesView() {
   )
 }
 
-/** A letter counts for the queue in which it has failed. Its holder counts those that no queue of the store shows. */
+/**
+ * Counts the dead letters to show for a queue. A routed dead letter counts for its original queue. The holding queue
+ * counts only those that no original queue in this store accounts for.
+ */
 function lettersOf(queue: Extract<QueueSummary, { stats: object }>, shownAtHome: number) {
   const own = deadOf(queue)
   const { routedFrom, stats } = queue

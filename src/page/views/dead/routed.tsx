@@ -1,4 +1,7 @@
-/** The letters that `deadLetter({ to })` has moved: in the view of the queue that holds them, and of their first. */
+/**
+ * The cards for dead letters that `deadLetter({ to })` has moved to another queue. They appear in the dead-letter views
+ * of both the original queue and the holding queue.
+ */
 import type { DeadGroups, RoutedLetters } from '../../../http/dashboard/answers.ts'
 import { Card } from '../../parts/layout.tsx'
 import { Loaded, NoneFound } from '../../parts/states.tsx'
@@ -13,9 +16,9 @@ interface RoutedCardProps {
   title: string
   holder: string
   letters: RoutedLetters
-  /** The filter of the view. */
+  /** The view's error filter, if any. */
   text: string | undefined
-  /** The other queues in the view that hold letters of the same first queue. */
+  /** The other queues in the view that hold dead letters of the same original queue. */
   others?: readonly string[]
 }
 
@@ -47,7 +50,10 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
   )
 }
 
-/** Says that the cards of a holder are a part, and leads to the views that have all. */
+/**
+ * Warns that not all routed dead letters in this queue were read, and links to each original queue's view, which shows
+ * all of its own.
+ */
 export function OtherHomes({ homes }: { homes: readonly string[] }) {
   return (
     <Card title="Not all letters were read">
@@ -66,7 +72,7 @@ export function OtherHomes({ homes }: { homes: readonly string[] }) {
   )
 }
 
-/** Shows the letters of `queue` that `holder` has. */
+/** Loads and shows the dead letters of `queue` that were routed to the queue `holder`. */
 export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCardProps, 'title' | 'letters'>) {
   const { holder, text } = card
   const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text, origin: queue }), 'scan')

@@ -1,6 +1,6 @@
 /**
- * The messages that a search has found. One request reads a bounded number, and a button lets the search go on. A search of
- * several requests is too costly to poll, so it only says when the queue has changed.
+ * The results of a message search. One request reads a bounded number of messages, and a button continues the search. A
+ * continued search is too expensive to poll, so it only shows a notice when the queue has changed.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'
@@ -17,27 +17,27 @@ interface FoundProps {
   state: MessageState | undefined
   text?: string | undefined
   ofKey?: string | undefined
-  /** The text of a group of dead letters. */
+  /** Finds only messages in the error group with this text. */
   error?: string
-  /** Only the letters that this queue has routed. */
+  /** Finds only dead letters that were routed from this queue. */
   origin?: string | undefined
-  /** Only the routed letters that had this id in their first queue. */
+  /** Finds only routed dead letters with this original id. */
   originId?: string
-  /** Gets the result of each step, joined with those before. */
+  /** Called after each request, with all results so far. */
   onResult?: (result: SearchResult) => void
 }
 
 export function Found({ queue, state, text, error, origin, originId, ofKey: key, onResult }: FoundProps) {
   const urlAfter = (after?: string) =>
     urlOf(['queues', queue, 'search'], { state, key, text, error, origin, originId, after })
-  // Another query, or a change of the store, begins the search anew.
+  // Identifies the search, so that a new query or a write from this tab restarts it.
   const search = `${changes.value} ${urlAfter()}`
   const [steps, setSteps] = useState<{ search: string; sum: SearchResult }>()
   const earlier = steps?.search === search ? steps.sum : undefined
   const answer = useAnswer<SearchResult>(urlAfter(earlier?.next), earlier ? 'once' : 'scan')
   const sum = answer.steady ? joinSteps(earlier, answer.steady) : earlier
   const goOn = () => sum && setSteps({ search, sum })
-  // One press searches until the next match.
+  // One click keeps searching until there is a new match, or the search is complete.
   const isSearching = sum?.next !== undefined && sum.messages.length === earlier?.messages.length
   useLayoutEffect(() => {
     if (!answer.steady || !sum) return
@@ -74,7 +74,7 @@ export function Found({ queue, state, text, error, origin, originId, ofKey: key,
   )
 }
 
-/** Compares the counts of the queue with those that it had when this component appeared. */
+/** Shows an "Out of date" notice once the queue's counters differ from those at the time this component was mounted. */
 function IfChanged({ queue }: { queue: string }) {
   const stats = useAnswer<QueueHistory>(urlOf(['queues', queue, 'history']), 'scan').data?.stats
   const counts = stats && [stats.ready, stats.delayed, stats.claimed, stats.dead, stats.enqueuedTotal].join()

@@ -1,4 +1,7 @@
-/** Finds a routed letter by the id that the user knows. The queue that holds the letter has it under another id. */
+/**
+ * Searches for a routed dead letter by its original id, for the message view. The queue that holds the dead letter
+ * stores it under a different id.
+ */
 import type { QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'
 import { Card } from '../../parts/layout.tsx'
 import { useAnswer } from '../../state/use-answer.ts'
@@ -7,14 +10,14 @@ import { queueTitle, quoted } from '../../text/names.ts'
 import { Found } from './found.tsx'
 
 interface LetterSearchProps {
-  /** The first queue of the letter, or the queue that holds it. */
+  /** The dead letter's original queue, or the queue that holds it. */
   queue: string
   id: string
-  /** The view has nothing else to show, so the only letter with this id takes its place. */
+  /** If `true`, a single match is opened directly, because the view has nothing else to show. */
   mayOpen: boolean
   /** The queue to which the message has moved, if that is known. */
   holder: string | undefined
-  /** `'gone'`: that queue no longer has the letter. */
+  /** Called with `'found'` for a match, or with `'gone'` if the known `holder` no longer has the dead letter. */
   onResult: (result: 'found' | 'gone') => void
 }
 

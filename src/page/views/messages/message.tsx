@@ -1,4 +1,7 @@
-/** One message: why it is where it is, its errors, its payload, its result, its log and its headers. */
+/**
+ * The dashboard's view of one message: an explanation of its state, its errors, payload, result, log and headers, and
+ * the actions for it.
+ */
 
 import { useRef, useState } from 'preact/hooks'
 import type { LogLine } from '../../../contract/driver/driver.ts'
@@ -79,7 +82,10 @@ function Gone({ explanation, holder = '' }: MessageDetail) {
   return <Why subject="This message" advice={advice} tone={GONE[1]} />
 }
 
-/** The server recognises a removed letter by the other letters in its queue. After the last letter, only this view knows what it was. */
+/**
+ * Shows a cancelled message as a removed dead letter, if this view saw it as one before. The server infers that from
+ * the queue's other messages, which fails once the last dead letter is gone.
+ */
 function asRemovedLetter(detail: MessageDetail, wasWaitingLetter: boolean): MessageDetail {
   const { explanation } = detail
   if (!wasWaitingLetter || explanation.state !== 'cancelled') return detail
@@ -113,7 +119,7 @@ interface ActionsProps {
 
 function Actions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
   const { id, state, number, origin } = message
-  // A follow-up waits for the end of a claim, and not for a time.
+  // A follow-up gets no "Run now" button, because it waits for another message to finish, not for a time.
   const seen = id.startsWith(FOLLOW_UP) ? undefined : seenOf(message)
   if (number !== undefined)
     return id.startsWith(STEP) ? null : (
@@ -147,12 +153,15 @@ function Actions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
   )
 }
 
-/** A routed letter goes back to its first queue. A row cannot, so only a dead row can be repaired, where it is. */
+/**
+ * Returns the origin to which a routed dead letter can be sent back. A claimed dead letter cannot be sent back, nor can
+ * a row that a split set aside.
+ */
 function wayBackOf({ origin, state }: Message): Message['origin'] {
   return origin?.part === undefined && state !== 'claimed' ? origin : undefined
 }
 
-/** Whether the message is a letter with a payload of the kind that the editor takes. */
+/** Whether the message is a dead letter whose payload the JSON editor can handle. */
 function isRepairable(message: Message, takesJson: boolean): boolean {
   const { state, payload } = message
   return takesJson && payload?.format !== 'base64' && (wayBackOf(message) !== undefined || state === 'dead')

@@ -1,4 +1,4 @@
-/** The messages of a queue: by state and page, or as a search has found them. */
+/** The "Messages" card of the queue view: lists messages by state and page, or shows search results. */
 import { Fragment } from 'preact'
 import { useState } from 'preact/hooks'
 import type { QueueStats } from '../../../contract/driver/driver.ts'
@@ -34,7 +34,7 @@ interface QueueMessagesProps {
   queue: string
   stats: QueueStats
   retryCount: RetryCount | undefined
-  /** The dead letters of the queue, wherever they lie. */
+  /** The number of the queue's dead letters, including those that were routed to other queues. */
   dead: ReturnType<typeof deadOf>
   hasHistory: boolean
   /** The other queues that hold dead letters of this queue. */
@@ -69,7 +69,7 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
   }))
   const held = state === 'dead' ? holders : []
   const all = { href: links.queue(queue, { search }), isCurrent: !state, title: 'All' }
-  // The list has its own read, so the tab would lag behind it.
+  // Take the Retries tab's count from the open list, because the queue's polled count would lag behind that list.
   const [listed, setListed] = useState<RetryCount>()
   const retries = {
     href: links.queue(queue, { state: 'retries' }),
@@ -114,7 +114,10 @@ export function QueueMessages({ queue, stats, retryCount, dead, hasHistory, hold
   )
 }
 
-/** A list that is cut may know fewer retries than the store's count. */
+/**
+ * Returns the count for the Retries tab. It prefers the list's count, unless the list is incomplete and the store's
+ * count is higher.
+ */
 function tallyOfRetries({ delayed, ready }: QueueStats, polled?: RetryCount, listed?: RetryCount): string {
   const ofStore = { count: Math.min(polled?.count ?? 0, delayed + ready), isPartial: polled?.isPartial }
   const shown = listed && (!listed.isPartial || listed.count > ofStore.count) ? listed : ofStore
@@ -125,7 +128,7 @@ interface PageProps {
   queue: string
   state: MessageState
   after: string | undefined
-  /** Preact takes the name `key` for itself. */
+  /** The message key to filter by. It is not called `key`, because Preact reserves that prop. */
   ofKey: string | undefined
 }
 

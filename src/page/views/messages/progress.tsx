@@ -1,11 +1,14 @@
-/** How far the work on a message is. */
+/** Components that show a message's progress, in tables and in the message view. */
 import { isPartsProgress } from '../../../contract/reserved/parts-progress.ts'
 import { escaped } from '../../../contract/text/safe-text.ts'
 import type { Content, Message } from '../../../http/dashboard/answers.ts'
 import { None } from '../../parts/text.tsx'
 import { shareOf } from '../../text/progress.ts'
 
-/** A table's cell. It wraps, because the numbers often come last. The handler's own progress replaces the count of parts. */
+/**
+ * A table cell with the handler's progress, or else the count of finished parts. The text wraps, because the numbers
+ * often come last.
+ */
 export function Progress({ progress, parts }: Pick<Message, 'progress' | 'parts'>) {
   if (!progress || isPartsProgress(progress.text)) return parts ? <span class="progress soft">{parts}</span> : <None />
   const fields = escaped(progress.text).split(/(?<=,)/)

@@ -1,4 +1,4 @@
-/** The messages that wait for a retry, grouped by their last error. */
+/** The Retries tab of the queue view: the messages that wait for a retry, grouped by their last error. */
 import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { RetryCount } from '../../../contract/driver/waiting-retries.ts'
 import type { RetryGroup, RetryGroups } from '../../../http/dashboard/answers.ts'
@@ -11,7 +11,7 @@ import { urlOf } from '../../text/address.ts'
 import { count, counted } from '../../text/format.ts'
 import { MessageLink } from './table.tsx'
 
-/** `onCount` gets the number that the list shows, and `undefined` when it shows none any more. */
+/** Lists the retries. `onCount` receives the listed count, and `undefined` once the list is no longer shown. */
 export function Retries({ queue, onCount }: { queue: string; onCount: (count: RetryCount | undefined) => void }) {
   const answer = useAnswer<RetryGroups>(urlOf(['queues', queue, 'retry-groups']), 'scan')
   const { steady } = answer
@@ -19,7 +19,7 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
     onCount(steady && { count: steady.count, isPartial: steady.isCut })
     return () => onCount(undefined)
   }, [steady])
-  // The link of a finding leads here, and the card is the last of a long view.
+  // Scroll the card into view, because findings link here, and it is at the bottom of a long page.
   useEffect(
     () => void document.querySelector('.messages')?.scrollIntoView({ block: 'nearest' }),
     [answer.data === undefined],

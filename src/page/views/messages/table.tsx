@@ -1,4 +1,7 @@
-/** A list of messages. */
+/**
+ * The table of messages that the queue view and the search results use. It shows only the columns for which some
+ * message has a value.
+ */
 import { useRef } from 'preact/hooks'
 import type { Message, MessageState } from '../../../http/dashboard/answers.ts'
 import { Table } from '../../parts/table.tsx'
@@ -22,7 +25,7 @@ const INSTANTS = {
 interface MessageTableProps {
   queue: string
   messages: readonly Message[]
-  /** Absent if the messages may have any state. */
+  /** The state of all listed messages. Absent if they may have different states. */
   state?: MessageState | undefined
 }
 
@@ -89,7 +92,9 @@ export function rowKeyOf({ id, state, number }: Message): string {
   return `${number ?? state} ${id}`
 }
 
-/** Stays true once it was. Otherwise a column would come and go with the messages of each refresh. */
+/**
+ * Returns `true` once `isTrue` has ever been `true`, so that a column does not appear and disappear with each refresh.
+ */
 function useEver(isTrue: boolean): boolean {
   const was = useRef(false)
   was.current ||= isTrue

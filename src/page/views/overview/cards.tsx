@@ -1,4 +1,7 @@
-/** The first workflows and schedules. Each has a view with all, so the queues below stay near. */
+/**
+ * The overview's cards for workflows and schedules. They show only the first few and link to the full lists, so that
+ * the queues below stay in view.
+ */
 import type { ScheduleList, WorkflowSummary } from '../../../http/dashboard/answers.ts'
 import { LinkButton } from '../../parts/controls.tsx'
 import { Card } from '../../parts/layout.tsx'

@@ -1,10 +1,13 @@
-/** Puts the queues and workflows of the overview in order: the gravest first, and each group under its topic. */
+/**
+ * Filters and sorts the queues and workflows of the overview: the most severe problems first, and the groups of a topic
+ * together.
+ */
 import type { Overview, QueueSummary, WorkflowSummary } from '../../../http/dashboard/answers.ts'
 import type { AnyFinding } from '../../text/labels.ts'
 
 export interface Entry {
   readonly kind: 'queue' | 'workflow'
-  /** The name in the store. */
+  /** The full name in the store, as opposed to the displayed `title`. */
   readonly name: string
   readonly title: string
   readonly topic?: string | undefined
@@ -20,7 +23,10 @@ export function isTroubled(entry: Entry): boolean {
   return rankOf(entry) < UNTROUBLED
 }
 
-/** A run may wait for its user for days, and a very busy workflow is always read in part. Neither needs attention. */
+/**
+ * Whether a finding needs an operator. Two kinds are normal: a run may wait days for a value, and a very busy workflow
+ * is always read only in part.
+ */
 export function needsAttention({ code, severity }: AnyFinding): boolean {
   return code !== 'waiting' && !(code === 'unchecked' && severity === 'note')
 }
@@ -31,7 +37,10 @@ export function troubledWorkflows(workflows: readonly WorkflowSummary[]): Workfl
     .filter(({ findings }) => findings.length > 0)
 }
 
-/** A workflow is an entry only while it is in trouble. `filter` is a part of a name, in any case. */
+/**
+ * Returns the sorted rows of the overview. Workflows are included only if they need attention. `filter` matches a part
+ * of a name, ignoring case.
+ */
 export function entriesOf({ queues, workflows }: Pick<Overview, 'queues' | 'workflows'>, filter = ''): Entry[] {
   const text = filter.trim().toLowerCase()
   const entries = [
@@ -41,7 +50,7 @@ export function entriesOf({ queues, workflows }: Pick<Overview, 'queues' | 'work
     ),
   ].filter(({ name, title, topic = '' }) => [name, title, topic].some((part) => part.toLowerCase().includes(text)))
 
-  // The troubled groups of a topic stay together, at the rank of the gravest.
+  // Keep the groups of a topic that have problems together, at the rank of the most severe.
   const topicRanks = new Map<string | undefined, number>()
   for (const entry of entries)
     topicRanks.set(entry.topic, Math.min(rankOf(entry), topicRanks.get(entry.topic) ?? UNTROUBLED))

@@ -1,4 +1,7 @@
-/** The first screen: the troubles, and then the workflows, the schedules and the other queues. */
+/**
+ * The dashboard's start page: whatever needs attention first, and then the workflows, the schedules and the remaining
+ * queues.
+ */
 import { useMemo } from 'preact/hooks'
 import type { Overview, ScheduleList } from '../../../http/dashboard/answers.ts'
 import { Button, SearchField } from '../../parts/controls.tsx'
@@ -17,12 +20,14 @@ import { entriesOf, isTroubled } from './order.ts'
 import { QueueTable } from './rows.tsx'
 import { type ScheduleCounts, summaryOf } from './summary.ts'
 
-/** The dashboard draws so many rows, until the user asks for more. So a refresh costs the same with 1,000 queues. */
+/**
+ * The number of rows that are rendered until the user asks for more, so that a refresh stays fast with 1,000 queues.
+ */
 const ROWS = 100
 
 export function OverviewView({ query }: { query: Query }) {
   const answer = useAnswer<Overview>('queues')
-  // A request of its own, because `authorize` may allow the queues and refuse the schedules.
+  // Load the schedules separately, because `authorize` may allow the queues but refuse the schedules.
   const schedules = useAnswer<ScheduleList>('schedules', 'scan')
   const summary = answer.data ? summaryOf(answer.data, countsOf(schedules)) : 'Reading the store…'
   return (

@@ -1,4 +1,4 @@
-/** The rows of the overview. Each has its counters on the first line, and its findings below. */
+/** The table of queues in the overview. Each row has the queue's counters on its first line, and its findings below. */
 
 import { Fragment } from 'preact'
 import { bannersOf } from '../../../diagnosis/banners.ts'
@@ -17,9 +17,9 @@ const COUNTER_TITLES = ['Ready', 'Oldest', 'Claimed', 'Delayed', 'Dead']
 
 interface TableProps {
   label: string
-  /** Their order and their findings stay while the user aims at a row. */
+  /** The rows. Their order and their findings are frozen while the user is about to click one. */
   entries: readonly Entry[]
-  /** These are always the newest. */
+  /** The latest counters by queue name. These are never frozen. */
   summaries: ReadonlyMap<string, QueueSummary>
 }
 
@@ -95,7 +95,10 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
   )
 }
 
-/** A held row shows a new trouble at once by its badge, which needs no room. */
+/**
+ * Returns a row's badge. It falls back on the latest findings, so that a frozen row still shows a new problem, without
+ * shifting the layout.
+ */
 function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): Label {
   if (error !== undefined || (queue && 'error' in queue)) return ['Unreadable', 'alarm']
   const gravest = bannersOf(findings)[0] ?? bannersOf(queue?.findings ?? [])[0]
@@ -103,9 +106,12 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
   return queue?.isDiagnosed ? ['Healthy', 'good'] : ['Checking', 'idle']
 }
 
-/** Retries are no trouble once their cause is fixed, so they may have no finding. But they can wait for hours, unless someone runs them. */
+/**
+ * The Delayed cell, with a link to the retries. Retries may have no finding once their cause is fixed, but can still
+ * wait for hours unless someone runs them.
+ */
 function Delayed({ name, stats, retryCount }: Extract<QueueSummary, { stats: object }>) {
-  // The count of the retries is older than the other counts.
+  // Cap the retry count, because it is older than the other counters.
   const retries = Math.min(retryCount?.count ?? 0, stats.delayed + stats.ready)
   return (
     <>

@@ -1,4 +1,4 @@
-/** The sentence below the heading of the overview. */
+/** Builds the one-sentence summary below the overview's heading, such as "2 of 5 queues need attention." */
 import type { Overview } from '../../../http/dashboard/answers.ts'
 import { count, counted } from '../../text/format.ts'
 import type { AnyFinding } from '../../text/labels.ts'
@@ -9,11 +9,11 @@ const LIST = new Intl.ListFormat('en-GB')
 export interface ScheduleCounts {
   readonly all: number
   readonly troubled: number
-  /** The store has more than were listed. */
+  /** `true` if the store has more schedules than were listed. */
   readonly isCut?: boolean | undefined
 }
 
-/** `schedules` is `undefined` until the dashboard has read them. */
+/** Returns the summary. `schedules` is `undefined` until the schedules have been loaded. */
 export function summaryOf(
   { findings, queues, workflows }: Pick<Overview, 'findings' | 'queues' | 'workflows'>,
   schedules: ScheduleCounts | undefined,

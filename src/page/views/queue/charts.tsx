@@ -1,3 +1,5 @@
+/** The three charts of the queue view: the queue's depth, the age of its oldest message, and its rates. */
+
 import type { QueueHistory } from '../../../http/dashboard/answers.ts'
 import { Chart, type Scale } from '../../parts/chart.tsx'
 import { count, duration, exactDuration, rate, shortCount } from '../../text/format.ts'
@@ -18,7 +20,7 @@ const AGES: Scale = {
   increments: [...ROUND_SECONDS, ...ROUND_NUMBERS.map((days) => days * 86_400)].map((seconds) => seconds * 1000),
 }
 
-/** The last hour, or the time since the server began to take samples. */
+/** Renders the charts for the last hour, or since the server began to take samples. */
 export function Charts({ series, routed }: Pick<QueueHistory, 'series' | 'routed'>) {
   const depth = [
     { title: 'Ready', look: 'ready', values: series.ready },
@@ -30,7 +32,8 @@ export function Charts({ series, routed }: Pick<QueueHistory, 'series' | 'routed
   const rates = [
     { title: 'Finishes', look: 'finishes', values: successes },
     { title: 'Arrivals', look: 'arrivals', values: series.arrivals },
-    // A delayed message arrives when it is due. Without this line, a queue that collects reminders would look unused.
+    // Show new delayed messages separately. They count as arrivals only when due, so a queue of reminders would
+    // otherwise look unused.
     { title: 'For later', look: 'delayed', values: series.deferrals, isDashed: true },
     ...(series.deaths.some(Boolean) ? [{ title: 'Deaths', look: 'dead', values: series.deaths }] : []),
   ]

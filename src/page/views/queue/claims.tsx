@@ -1,3 +1,5 @@
+/** The "Claimed" card of the queue view. */
+
 import type { QueueHistory } from '../../../http/dashboard/answers.ts'
 import { Card } from '../../parts/layout.tsx'
 import { Empty } from '../../parts/states.tsx'
@@ -8,7 +10,7 @@ import { count } from '../../text/format.ts'
 import { Progress } from '../messages/progress.tsx'
 import { MessageLink } from '../messages/table.tsx'
 
-/** The card has room for so many rows, and keeps its height. The list of messages has the others. */
+/** The number of rows that fit in the fixed-height card. The Messages card lists the rest. */
 const ROWS = 5
 
 /** Shows which consumer holds which message. */

@@ -1,16 +1,22 @@
-/** Places the steps of a pipeline on a grid. The unit is one cell, so the style sheet can stretch the grid, or turn it for a phone. */
+/**
+ * Computes the layout of the pipeline diagram for `pipeline.tsx`. Positions are in grid cells, so the CSS can stretch
+ * the grid, or rotate it for a phone.
+ */
 
 export interface Place {
-  /** How many steps lie upstream of it, on the longest path. */
+  /** The step's column: the length of the longest path from a source to it. */
   readonly depth: number
-  /** Each source and each branch has a track of its own. */
+  /** The step's row. Each source and each branch gets its own row. */
   readonly track: number
 }
 
 /** Half of the gap between two boxes, as in `pipeline.css`. */
 const MARGIN = 0.09
 
-/** `feeds` has the indexes downstream of each step. A link to an earlier step comes from a limit that is used twice, and is ignored. */
+/**
+ * Assigns a grid position to each step. `feeds[i]` lists the steps directly downstream of step `i`. A link to an
+ * earlier step, which a limit that is used twice causes, is ignored.
+ */
 export function placeSteps(feeds: readonly (readonly number[])[]): Place[] {
   const places: Place[] = []
   const lastOfTrack: Place[] = []
@@ -27,7 +33,10 @@ export function placeSteps(feeds: readonly (readonly number[])[]): Place[] {
   return places
 }
 
-/** An SVG path between two centres. A branch leaves its track early and joins late, so it passes behind no box of that track. */
+/**
+ * Returns the SVG path between the centres of two boxes. A branch leaves its row early and rejoins late, so that it
+ * passes behind no box in that row.
+ */
 export function pathBetween(from: Place, to: Place): string {
   const bend = to.track > from.track ? from.depth + 1 : to.depth
   const [start, end] = [from.track + 0.5, to.track + 0.5]

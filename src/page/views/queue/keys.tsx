@@ -1,3 +1,5 @@
+/** The "Keys" and "Failing keys" cards of the queue view. */
+
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { QueueStats } from '../../../contract/driver/driver.ts'
@@ -23,7 +25,10 @@ interface KeysProps {
   canPause: boolean
 }
 
-/** Shows which keys are paused or have the backlog of a queue, and steers these or any other key. */
+/**
+ * Lists the paused keys and the keys with the largest backlogs, with buttons to pause, resume or purge them or any
+ * other key.
+ */
 export function Keys({ queue, stats, paused, canPause }: KeysProps) {
   const { largestKeys = [], ready: total } = stats
   const [named, setNamed] = useState('')
@@ -31,7 +36,8 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
   const keys = named ? [named] : [...new Set([...largestKeys.map(({ key }) => key), ...paused])]
   if (isReadOnly && keys.length === 0) return null
   const rows = keys.map((key) => ({ key, ready: largestKeys.find((each) => each.key === key)?.ready }))
-  // The store lists the largest backlogs, and one message is none.
+  // An upper bound for the keys that are not in `largestKeys`. That list omits keys with a single message, so the bound
+  // is 1 if it is empty.
   const mostOfOthers = Math.min(total, largestKeys.at(-1)?.ready ?? 1)
   const hint =
     keys.length > 0
@@ -78,7 +84,7 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
               title: 'Actions',
               width: 'widest',
               look: 'actions',
-              // A resume also ends a cooldown, so each row has both buttons. Each is harmless the second time.
+              // Always show both buttons, because Resume also ends a cooldown. Pressing either twice is harmless.
               cell: ({ key }) => (
                 <>
                   {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}
@@ -97,7 +103,7 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
   )
 }
 
-/** A scan counts the ready messages of a key, and may stop early. */
+/** Counts the ready messages of one key with a scan. A `+` marks a scan that stopped early. */
 function Counted({ queue, name }: { queue: string; name: string }): JSX.Element {
   const { data } = useAnswer<KeyCount>(urlOf(['queues', queue, 'count-key'], { key: name }), 'scan')
   return data ? <span>{count(data.count) + (data.next ? '+' : '')}</span> : <None />

@@ -1,4 +1,4 @@
-/** One queue: its findings, counters, pipelines, charts, claims, settings and messages. */
+/** The dashboard's view of one queue: its findings, counters, pipelines, charts, claims, settings and messages. */
 
 import { isGroup } from '../../../contract/reserved/names.ts'
 import { bannersOf } from '../../../diagnosis/banners.ts'
@@ -110,7 +110,10 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
   )
 }
 
-/** A store has one counter for forwarded messages and routed dead letters, so neither counts as done. */
+/**
+ * Shows the queue's counters. Forwarded messages are not included in "Done", because the store counts routed dead
+ * letters in the same counter.
+ */
 function Counters({ queue, history }: { queue: string; history: QueueHistory }) {
   const { stats, routed } = history
   const counters = Object.entries({

@@ -2,7 +2,9 @@ import type { SharedSettings } from '../../../contract/driver/driver.ts'
 import { Card, Facts } from '../../parts/layout.tsx'
 import { count, counted, exactDuration, size } from '../../text/format.ts'
 
-/** The settings that all processes of a queue share. The rare ones show only if they are set. */
+/**
+ * The queue view's card with the settings that all processes share. Rarely used settings appear only if they are set.
+ */
 export function Settings({ settings, trimmed }: { settings: SharedSettings; trimmed: number | undefined }) {
   const { codec, maxDeliveries, ageing, limits, retention, perKey, rate, ephemeral, history } = settings
   const { maxLength, maxBytes, maxClaimed, maxPayloadBytes, whenFull } = limits

@@ -1,4 +1,4 @@
-/** The failed runs of a workflow by error, each group with a button that retries it. */
+/** The "Failures" card of the workflow view: the failed runs grouped by error, each group with a retry button. */
 import type { JSX } from 'preact'
 import type { FailedGroup, FailedGroups } from '../../../diagnosis/failed-runs.ts'
 import { confirmRetryRuns, type FailedChoice } from '../../dialogs/confirm.tsx'
@@ -10,14 +10,14 @@ import { useAnswer } from '../../state/use-answer.ts'
 import { links, urlOf } from '../../text/address.ts'
 import { count, counted } from '../../text/format.ts'
 
-/** More groups would push the runs off the screen. */
+/** How many groups are shown outside the Failed tab. More would push the list of runs off the screen. */
 const BRIEF_GROUPS = 3
 const MAX_GROUPS = 100
 
 interface GroupProps {
   workflow: string
   group: FailedGroup
-  /** The group may have more runs than were counted. */
+  /** `true` if the scan stopped early, so that the group may have more runs than were counted. */
   hasMore: boolean
 }
 
@@ -73,7 +73,7 @@ function sumOf(groups: readonly FailedGroup[]): FailedChoice {
   return { retryable: sum('retryable'), undoFailed: sum('undoFailed'), lastFailedAt }
 }
 
-/** Some runs are in no group. */
+/** Whether some failed runs are in none of the groups, because the number of groups is limited. */
 function isCut({ groups, count }: FailedGroups): boolean {
   return groups.reduce((left, group) => left - group.count, count) > 0
 }

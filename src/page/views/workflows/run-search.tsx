@@ -1,4 +1,4 @@
-/** Finds runs by the start of their id, in one workflow after the other. */
+/** The search on the Workflows page, which finds runs by an id prefix. It queries one workflow after another. */
 import type { JSX } from 'preact'
 import type { RunList, WorkflowSummary } from '../../../http/dashboard/answers.ts'
 import type { RunSummary } from '../../../workflow/index.ts'
@@ -17,7 +17,7 @@ const RUNS_A_WORKFLOW = '10'
 
 interface Found {
   readonly runs: (RunSummary & { readonly workflow: string })[]
-  /** The workflows that may have more such runs. */
+  /** The workflows whose search failed or was incomplete, and which may have more matching runs. */
   readonly gaps: { readonly workflow: string; readonly error?: RequestError }[]
 }
 
@@ -57,7 +57,10 @@ export function RunSearch({ all, idPrefix }: { all: readonly WorkflowSummary[]; 
   )
 }
 
-/** A workflow that cannot be read hides no run of the others. */
+/**
+ * Searches each workflow in turn. A failed request is recorded in `gaps`, so that the other workflows' results still
+ * show.
+ */
 async function search(workflows: readonly string[], idPrefix: string, signal: AbortSignal): Promise<Found> {
   const found: Found = { runs: [], gaps: [] }
   for (const workflow of workflows) {

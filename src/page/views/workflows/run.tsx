@@ -1,4 +1,4 @@
-/** One run of a workflow. */
+/** The dashboard's view of one workflow run: what it waits for, its steps, its input and its result. */
 
 import type { JSX } from 'preact'
 import { type StepPage, timeTaken } from '../../../diagnosis/steps.ts'
@@ -49,9 +49,9 @@ export function RunView({ workflow, id, query }: { workflow: string; id: string;
 
 function Run(run: RunDetail & { workflow: string }): JSX.Element {
   const { status, page, advice, waits, input } = run
-  // The only open step says more than the run does, so its sentence comes first.
+  // If only one step is open, show that step's explanation at the top, because it is more specific than the run's.
   const only = page.open === 1 ? waits[0] : undefined
-  // With several open steps, each has its own remedy in the picture.
+  // With several open steps, omit the run's advice, because each step shows its own in the timeline.
   const own = waits.length > 1 ? { ...advice, remedy: { text: '' } } : advice
   const shown = only ? { ...only.advice, notes: [...only.advice.notes, ...advice.notes] } : own
   const tone = labelOfRun(status, run.isPaused)[1]
@@ -94,7 +94,10 @@ function Run(run: RunDetail & { workflow: string }): JSX.Element {
   )
 }
 
-/** Without `from` in the address, the view follows the run. */
+/**
+ * The pager for a run's steps. "Current steps" removes `from` from the URL, so that the view follows the run's
+ * progress.
+ */
 function PageButtons({ from, total }: StepPage): JSX.Element {
   const show = (first: number) => (): void => setFilters({ from: String(first) })
   const firsts = Array.from({ length: Math.ceil(total / STEPS_A_PAGE) }, (_, index) => index * STEPS_A_PAGE)

@@ -1,9 +1,10 @@
 import type { StepStatus } from '../../../workflow/index.ts'
 
 /**
- * Puts the steps of a run into stages, in the order in which they began. The steps of one stage were all open at one instant.
+ * Groups a run's steps into stages, which the timeline draws side by side. The steps of one stage were all open at the
+ * same time, and stages are in the order in which they began.
  *
- * A step that began while an earlier one was open may stand below it.
+ * A step that overlapped with an earlier step may still be placed in a later stage.
  */
 export function stagesOf<Step extends Pick<StepStatus, 'name' | 'isOver'>>(
   steps: readonly Step[],

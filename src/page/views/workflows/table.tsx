@@ -1,4 +1,7 @@
-/** Workflows with the numbers of their runs. The table has the grid of the queues, so the numbers of both stand in line. */
+/**
+ * The table of workflows with their run counts, for the overview and the Workflows page. It uses the same grid as the
+ * table of queues, so that their numbers line up.
+ */
 import type { RunTally, WorkflowSummary } from '../../../http/dashboard/answers.ts'
 import { labelOf, Statements } from '../../parts/findings.tsx'
 import { Icon } from '../../parts/icon.tsx'
@@ -18,11 +21,11 @@ const TITLES: Readonly<Record<Column, string>> = {
 const COLUMNS = Object.keys(TITLES) as Column[]
 
 interface TableProps {
-  /** Their order and their findings stay while the user aims at a row. */
+  /** The rows. Their order and their findings are frozen while the user is about to click one. */
   rows: readonly WorkflowSummary[]
-  /** These have the newest numbers. */
+  /** The latest data, from which the run counts are taken. */
   newest: readonly WorkflowSummary[]
-  /** A finding has only its badge, because its sentence stands elsewhere. */
+  /** If `true`, findings appear only as a badge, because the page shows their text elsewhere. */
   isBrief?: boolean
 }
 

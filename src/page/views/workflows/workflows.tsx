@@ -1,4 +1,4 @@
-/** All workflows, the troubled ones first. */
+/** The dashboard's "Workflows" page: lists all workflows, those with problems first, and searches runs by id. */
 import type { Overview } from '../../../http/dashboard/answers.ts'
 import { SearchField } from '../../parts/controls.tsx'
 import { Heading } from '../../parts/layout.tsx'

@@ -41,7 +41,7 @@ it('offers no action for a message that waits its turn, has ended or is unknown'
     'was cancelled',
     'is the next',
     'is number',
-    'is unknown: it was never',
+    'is unknown: it',
   ])
 })
 

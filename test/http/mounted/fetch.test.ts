@@ -42,7 +42,7 @@ describe.each([
     else await (cut === 'the body is cancelled' ? reader?.cancel() : ops.close())
     await untilClaimed(0)
     expect(await queue.explain('m0')).toMatchObject({ state: 'ready', attempt: 1 })
-    if (cut !== 'the body is cancelled') await expect(reader?.read()).rejects.toThrow('cut')
+    if (cut !== 'the body is cancelled') await expect(reader?.read()).rejects.toThrow('aborted this response')
   })
 
   it('when the request aborts while the store grants the claim', async () => {

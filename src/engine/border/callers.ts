@@ -1,10 +1,19 @@
-/** `'pipeline'`: `stream.pipeline` reads the flow itself, with no `Readable` in between. */
+/**
+ * Finds out from the stack trace who is iterating over a flow: a `for await` loop, or Node's stream code.
+ * `FlowIterator` needs to know, because a stream reads ahead, so that its unsettled deliveries must be treated
+ * differently.
+ */
+
+/**
+ * Who iterates over a flow. `'pipeline'` means that `stream.pipeline()` reads it directly, with no `Readable` in
+ * between.
+ */
 export type Caller = 'loop' | 'stream' | 'pipeline'
 
-/** Call it within `method`. */
+/** Classifies the direct caller of `method`. It must be called from within `method`. */
 export function callerOf(method: () => unknown): Caller {
   const trace: { stack?: unknown } = {}
-  // A program may have turned stacks off.
+  // Set the limit explicitly, because a program may have turned stack traces off.
   const limit = Error.stackTraceLimit
   Reflect.set(Error, 'stackTraceLimit', 1)
   Error.captureStackTrace?.(trace, method)

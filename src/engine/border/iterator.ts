@@ -8,9 +8,11 @@ import type { Scope } from '../source/scope.ts'
 import type { Caller } from './callers.ts'
 
 /**
- * The iterator behind `for await` and behind streams. When a loop is left, the deliveries that its body has not settled
- * have failed. A stream reads ahead, so only one delivery fails: the one that `blame` has named, or else the oldest,
- * and none at an abort. The others are released.
+ * The async iterator of a flow, which serves `for await` loops, Node streams and Web Streams.
+ *
+ * When a loop exits, the deliveries that its body has not settled count as failed. A stream reads ahead, so only one of
+ * its deliveries fails: the one that `blame` has named, or else the oldest. At an abort, none fails. The other
+ * deliveries are released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   readonly read: (scope: Scope) => Reader<T>
@@ -102,10 +104,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   async #endStream(reason: unknown): Promise<Result<T>> {
-    // After the last value, the writer still works on its buffer. The stop of the consumer bounds that work.
+    // After the last value, the writer may still be working on its buffer. The consumer's shutdown limits how long that
+    // takes.
     if (reason === undefined && this.#isDone) await this.scope.closed()
     else if (reason === undefined) await this.#releaseInFlight((id) => new UnsettledError(id))
-    // Only a signal has a reason such as 'SIGTERM'.
+    // A reason that is no object, such as 'SIGTERM', can only come from a signal, so it fails no message.
     else await this.#releaseInFlight(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
     return DONE
   }
@@ -118,7 +121,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     if (culprit) culprit.root.holdsUp = true
     const deciding = culprit && failUntilDecided(culprit, blamed ? blamed.error : errorOf?.(culprit.id))
     this.#leave()
-    // A stop would release the message before its policies have decided.
+    // Wait for the failure policies to decide first, because stopping the consumer would release the message.
     if (culprit?.held.isHeld) await deciding
     const others = unsettled.filter((delivery) => delivery !== culprit).map(({ held }) => held)
     if (this.#reader) await stopAndRelease(this.#reader, () => releaseNewestFirst(others))
@@ -126,7 +129,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Restarts the stall timers after a stream has settled a delivery, because the other deliveries move up in its
+   * Restarts the stall timers after a stream has settled a delivery, because the other deliveries have moved up in its
    * buffers.
    */
   #onWritten(): void {
@@ -139,8 +142,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Closes the reader when the flow has ended. Such a loop calls no `return()`, but upstream of `take`, say, the
-   * consumer waits for that call. A sink throws the error of an interruption itself, after its clean-up.
+   * Closes the reader when the flow has ended. A loop calls no `return()` in that case, but a consumer upstream of an
+   * operator such as `take` waits for that call. Throws the error of an interruption, except for a sink, which throws
+   * it after its own clean-up.
    */
   #onDone(): Result<T> | Promise<never> {
     const { interruption, options } = this.scope
@@ -178,7 +182,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
 
   #forgetSettled(): void {
     for (const delivery of this.#inFlight) {
-      // The body of a loop is done with this delivery. After a stop, the loop would never settle the delivery.
+      // The loop's body has moved on without settling this delivery. During a shutdown, it will never settle it, so
+      // release it.
       if (delivery.held.isStopping && this.caller === 'loop') delivery.held.release()
       delivery.root.ackWatch?.finishLater()
       if (delivery.settled || delivery.root.ackWatch) this.#forget(delivery)

@@ -1,5 +1,6 @@
 /**
- * The source of a queue. It starts a consumer for each subscription and each loop, and stops them all together.
+ * Implements the flow that `queue.source()` returns. It starts one `Consumer` for each subscription, loop or sink, and
+ * `stop()` shuts them all down together.
  */
 import type { Delivery } from '../../contract/api/delivery.ts'
 import type { SourceOptions } from '../../contract/api/queue.ts'
@@ -28,7 +29,7 @@ import { Offers } from './rxjs/offers.ts'
 /** The sources that have run without an `until` and without a signal. */
 const endlessSources = new WeakList<Pick<Source<never>, 'interrupt'>>()
 
-/** Stops the running sources of the process that nothing else would end. */
+/** Stops all running sources of the process that have neither an `until` nor a signal, and so would never end. */
 export function stopEndlessSources(): Promise<unknown> {
   return Promise.all([...endlessSources].map((source) => source.interrupt()))
 }
@@ -43,7 +44,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   #isStopped = false
   /** The consumers without an `until` and without a signal, each with its scope. */
   #endless: Map<Consumer<T>, Scope> | undefined
-  /** One promise for each consumer. It fulfils when its subscriber, if it has one, has got the end. */
+  /** One promise for each consumer, which fulfils when its subscriber, if any, has been told of the end. */
   readonly #ending = new Map<Consumer<T>, Promise<unknown>>()
 
   constructor(queue: OpenQueue<T>, options: SourceOptions) {
@@ -66,13 +67,16 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     return this.#released
   }
 
-  /** Completes the source for good, as its last message would. Unlike `stop`, it cancels no work. */
+  /** Completes the source permanently, as if its last message had arrived. Unlike `stop`, it cancels no work. */
   end(): void {
     this.#isStopped = true
     for (const consumer of this.consumers) void consumer.stop({ isEnd: true })
   }
 
-  /** Stops the consumers that nothing else would end. One that is stopping already keeps the end that its program has chosen. */
+  /**
+   * Stops the consumers that have neither an `until` nor a signal. A consumer that is already stopping ends as its
+   * program has chosen, without an interruption error.
+   */
   async interrupt(): Promise<void> {
     const ends = [...(this.#endless ?? [])].map(async ([consumer, scope]) => {
       this.#isStopped = true
@@ -107,7 +111,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     const throttled = share ? scope.throttledBy(share) : scope
     const consumer = throttled.start(this.queue, killSignal ? options : this.options, this.events)
     if (killSignal) stopAtShutdown(consumer, this.options)
-    // Unlike the options of the source, those of the consumer have the `until` of `drain`.
+    // Read `until` from the consumer's options, which also include the `until` of a `drain` sink.
     if (consumer.context.options.until) letFinish(this.clock, scope.options.left ?? consumer.closed)
     else if (!(signal || killSignal || scope.options.signal || scope.options.killSignal))
       this.#markEndless(consumer, scope)
@@ -133,8 +137,9 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
 }
 
 /**
- * Serves `source(gracefulShutdown())`. A consumer's own signal ends it with an `AbortError`. Uncaught, the error of the first loop would end
- * the process while another loop still holds its message. So only a source with `until` gets that error, because its end means "done".
+ * Stops the consumer at the signals of `source(gracefulShutdown())`. An ordinary `signal` would end it with an
+ * `AbortError`. If that were uncaught, the first loop's error would terminate the process while another loop still
+ * holds a message. So only a source with `until` gets an error, because its normal end would mean "done".
  */
 function stopAtShutdown<T>(consumer: Consumer<T>, { signal, killSignal, until }: SourceOptions): void {
   const ending = until && { error: (cancelled: Error) => cancelled }
@@ -145,7 +150,10 @@ function stopAtShutdown<T>(consumer: Consumer<T>, { signal, killSignal, until }:
   for (const remove of removers) void consumer.closed.then(remove)
 }
 
-/** A subscriber or a loop may not catch the error of that stop. So it comes only when the other workers have released their messages. */
+/**
+ * Wraps a consumer so that its shutdown error is thrown only after all other workers have released their messages. A
+ * subscriber or a loop may not catch that error, which then terminates the process.
+ */
 function failingLast<T>(consumer: Consumer<T>): Reader<Delivery<T>> {
   const failLast = async (error: unknown): Promise<never> => {
     if (!(error instanceof CancelledError)) throw error

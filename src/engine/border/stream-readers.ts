@@ -1,8 +1,10 @@
 /**
- * Tells a flow why the readers of its Node stream have left.
+ * Watches how the Node stream of a flow is consumed, and tells the flow why its readers have stopped. It wraps the
+ * stream's helpers, such as `map` and `forEach`, and its async iterator.
  *
- * When a loop or a helper such as `forEach` fails, Node destroys the stream with an `AbortError`, as it does at a shutdown. No attempt
- * would count, so a poison message would never end. And the stream that `map` returns notices its own end only at the next message.
+ * That is needed for two reasons. When a loop or a helper fails, Node destroys the stream with an `AbortError`, just as
+ * at a shutdown. No attempt would be counted, so a poison message would repeat for ever. Also, a derived stream, such
+ * as the result of `map`, notices its own end only when the next message arrives.
  */
 import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'
@@ -38,7 +40,9 @@ export class StreamReaders {
   readonly blame: Blame
   readonly blamesLoops: boolean
   readonly request: (count: number) => void
-  /** The deliveries from which a callback has made an object, such as `{ delivery, row }`. */
+  /**
+   * Maps an object that a callback has returned, such as `{ delivery, row }`, to the deliveries from which it was made.
+   */
   readonly #origins = new WeakMap<object, Deliveries>()
   /** The deliveries that callbacks have received. */
   readonly #received = new Set<AnyDelivery>()
@@ -70,7 +74,7 @@ export class StreamReaders {
       const lanes = (stream === this.root && name !== 'reduce' && rest[0]?.concurrency) || 1
       const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift, lanes) : first
       const result = helper.call(stream, callback, ...rest)
-      // The result of the helper reports the error.
+      // Prevent an unhandled `error` event. The helper's result reports the error.
       stream.on('error', () => {})
       const signal = rest[shift]?.signal
       const forgetSignal = onAbort(signal, () => this.#end(signal))
@@ -84,7 +88,7 @@ export class StreamReaders {
       const deliveries = this.#trace(args[valueIndex])
       addUntilOver(this.#received, deliveries)
       this.#inFlight += 1
-      // An abort would lose the values that are acked already.
+      // Read ahead only while messages are unsettled, because an abort would lose values that are already acked.
       const moreLanes = deliveries[0]?.held.isHeld ? lanes - 1 : 0
       try {
         this.request(moreLanes - this.#inFlight)
@@ -103,7 +107,10 @@ export class StreamReaders {
     }
   }
 
-  /** The generator that a callback of `flatMap` returns does its work after that callback. */
+  /**
+   * Watches the items that a `flatMap` callback returns. A generator does its work, and may throw, after that callback
+   * has returned.
+   */
   #watchItems(items: AsyncIterable<unknown>, deliveries: Deliveries): AsyncGenerator<unknown> {
     const iterator = passOn(items)
     const { next } = iterator
@@ -120,7 +127,10 @@ export class StreamReaders {
     return iterator
   }
 
-  /** A writer that fails destroys this stream. It has worked on the oldest unsettled delivery that the stream has emitted. */
+  /**
+   * Watches a stream that a helper has returned. A failing writer destroys this stream, and the error is attributed to
+   * the oldest unsettled delivery that the stream has emitted.
+   */
   #watchDerived(stream: Readable, name: Helper): Readable {
     const emitted = new Set<AnyDelivery>()
     const { push, _destroy: destroy } = stream
@@ -141,7 +151,10 @@ export class StreamReaders {
     return this.watch(stream)
   }
 
-  /** A loop cannot tell its iterator whether its body has thrown. So with `blamesLoops`, a `break` fails its unsettled delivery too. */
+  /**
+   * Wraps the stream's async iterator. An iterator cannot tell whether a loop's body has thrown. So with `blamesLoops`,
+   * a `break` also fails the unsettled delivery.
+   */
   #watchLoops(stream: Readable): void {
     const iterate = stream[Symbol.asyncIterator]
     stream[Symbol.asyncIterator] = () => {
@@ -174,14 +187,19 @@ export class StreamReaders {
     return deliveries.length > 0 ? deliveries : (this.#origins.get(value as object) ?? [])
   }
 
-  /** After an abort, the error may be the reason of the signal, which can be any value. */
+  /**
+   * Attributes an error to these deliveries, unless the stream is already ending. After an abort, the error may be the
+   * signal's reason, which can be any value.
+   */
   #onError(deliveries: Deliveries, error: unknown): void {
     if (this.#state !== 'ending' && !isAbortError(error)) this.blame(deliveries, error)
   }
 
   /**
-   * A callback may obey a shutdown signal that the stream has not got. That signal may be a deadline. So an `AbortError` is a failure only
-   * if a message keeps coming back and times out, or with `blamesLoops`, where a program must give its signal to the stream.
+   * Handles an error from a callback. An `AbortError` usually is no failure, because the callback may obey a shutdown
+   * signal that the stream was not given. But that signal could be a timeout. So an `AbortError` counts as a failure if
+   * a message keeps coming back and timing out. It also counts with `blamesLoops`, where a program must pass its signal
+   * to the stream.
    */
   #onThrown(deliveries: Deliveries, error: unknown): void {
     if (!isAbortError(error)) return this.#onError(deliveries, error)
@@ -202,7 +220,10 @@ export class StreamReaders {
     }
   }
 
-  /** The reader may have taken deliveries along, such as the result of `find`. It has the grace to settle them. */
+  /**
+   * Ends the stream after a reader has stopped without an error. The reader may still hold deliveries, such as the
+   * result of `find`, so it gets the grace period to settle them.
+   */
   async #onLeft(): Promise<void> {
     if (this.#state !== 'reading') return
     this.#state = 'left'
@@ -211,7 +232,10 @@ export class StreamReaders {
     this.#end()
   }
 
-  /** Waits for the callbacks in flight, so that they can still ack. Node itself may destroy the root sooner, if another message comes. */
+  /**
+   * Destroys the root stream once the running callbacks have ended, so that they can still ack. Node itself may destroy
+   * it sooner, if another message arrives.
+   */
   #end(signal?: AbortSignal): void {
     this.#state = 'ending'
     this.#aborted ??= signal

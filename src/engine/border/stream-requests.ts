@@ -1,6 +1,7 @@
 /**
- * Node reads a stream one value at a time, so each message would take a round trip of its own. This reader requests values for
- * the free lanes of a helper such as `forEach` at once, and hands them to Node one by one.
+ * Reads ahead for the Node stream of a flow. Node reads one value at a time, so each message would need its own round
+ * trip to the store. This reader requests values for all free concurrency slots of a helper such as `forEach` at once,
+ * and hands them to Node one by one.
  */
 import { type Reader, type Result, stopAndRelease } from '../async/reader.ts'
 import { deliveriesOf } from '../delivery/delivery.ts'
@@ -15,7 +16,7 @@ export class StreamRequests<T> implements Reader<T> {
     this.source = source
   }
 
-  /** Makes sure that so many values are requested, beside the one that Node reads. */
+  /** Makes sure that `count` values are requested, in addition to the one that Node is reading. */
   request(count: number): void {
     while (!this.#isLeft && this.#requests.length < Math.min(count, MAX_UNSETTLED)) {
       const request = this.source.next()

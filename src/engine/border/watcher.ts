@@ -1,5 +1,6 @@
 /**
- * The flow of a watcher, which follows a message or a run and claims nothing. One `AbortController` ends all that a watcher waits for.
+ * Builds the flow of a watcher, which observes a message or a workflow run without claiming anything. One
+ * `AbortController` cancels everything that the watcher waits for when the flow ends.
  */
 
 import type { Flow } from '../../contract/api/flow.ts'

@@ -1,5 +1,6 @@
 /**
- * The facts of a failed call, and the steps that the recovery of one message and the search of a batch share.
+ * Describes one failed call of a user's function: its error, and which members are still unsettled. Also has the
+ * helpers that repeat a call. They are shared by `recovery.ts`, for single messages, and by `batches/batch-search.ts`.
  */
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/errors/batch-error.ts'
@@ -12,15 +13,18 @@ import type { Calls } from '../step/work.ts'
 import { meetRefusal, releaseOf } from './cooldowns/refusal.ts'
 import type { RefusedCall } from './cooldowns/rules.ts'
 
-/** The calls of a step for one value. `callNumber` counts those under one claim for `retryInPlace`, from 1. */
+/**
+ * The object that makes a step's calls for one value. In its methods, `callNumber` counts the `retryInPlace` calls
+ * within one delivery, starting at 1.
+ */
 export type Caller = Calls<unknown>
 
 /**
- * Why a call runs again.
+ * Why a call is repeated. That decides whether the repeat may see the changes that the last call made to its payload.
  *
- * - `'asked'`: the user knows of the repeat, so the payload may record how far the call has come. It keeps its changes.
- * - `'outage'`: the message could wait in its store instead.
- * - `'needed'`: a batch is searched for its bad member, or a release after a `RetryAfter` would waste work.
+ * - `'asked'`: the user has asked for the repeat, so the payload may record the call's progress, and keeps its changes.
+ * - `'outage'`: the call waits out an outage in its lane, and the message could wait in its store instead.
+ * - `'needed'`: a batch is being searched for its bad member, or a release after a `RetryAfter` would waste work.
  */
 export type Repeat = 'asked' | 'outage' | 'needed'
 
@@ -48,10 +52,13 @@ export class FailedCall {
     this.others = without(members, this.unsettled)
   }
 
-  /** Ends a member that does not run again. After a `RetryAfter`, that costs no attempt. */
+  /** Fails a member that does not run again. After a `RetryAfter`, releases it instead, without counting an attempt. */
   readonly end: Settle = (member) => fail(member, this.error, this.refusal && releaseOf(member, this.refusal))
 
-  /** Repeats the call after its `RetryAfter`, or sends the members back to their queue. `onGoBack` runs before they leave. */
+  /**
+   * Handles a `RetryAfter`: repeats the call after the wait, or releases the members. `onGoBack` is called before a
+   * release.
+   */
   async waitOut(refusal: RefusedCall, onGoBack?: () => void): Promise<unknown> {
     const { caller, unsettled, number } = this
     if (unsettled.length === 0) return undefined
@@ -63,7 +70,7 @@ export class FailedCall {
   }
 }
 
-/** Runs the function again. Releases a message instead whose work was stopped or held back meanwhile. */
+/** Calls the function again. A message that was aborted, stopped or blocked meanwhile is released instead. */
 export async function runAgain(
   caller: Caller,
   members: Deliveries,
@@ -79,7 +86,10 @@ export async function runAgain(
   ])
 }
 
-/** During `drainMs` a part still runs, because its release would repeat other work on its message. */
+/**
+ * Whether a member should still be called again. A part is, even while a shutdown drains, because its release would
+ * repeat other work on its message.
+ */
 function isWanted({ held, isHeldBack }: AnyDelivery): boolean {
   return (!held.isStopping || wouldRepeatParts(held)) && !held.abortReason && !isHeldBack
 }

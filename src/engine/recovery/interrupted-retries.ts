@@ -1,8 +1,9 @@
 /**
- * Remembers how far `retryInPlace` had come in one step when a `RetryAfter` released a message.
+ * Remembers how many `retryInPlace` calls a message had used in one step when a `RetryAfter` released it.
  *
- * A message that keeps coming back continues that count. Otherwise its retries would start over each time, and it would never use up an
- * attempt. A batch needs no count, because `failed-batches.ts` narrows it down.
+ * A message that keeps coming back continues that count. Otherwise its retries would start over in each delivery, and
+ * it would never use up an attempt. A batch needs no such count, because `batches/failed-batches.ts` makes its groups
+ * smaller.
  */
 import { RecentMap } from '../async/recent-map.ts'
 import { indexesOf } from '../claim/place.ts'
@@ -15,7 +16,7 @@ export class InterruptedRetries {
   #waitMs: number | undefined
   #keepsAgainAt = Number.NEGATIVE_INFINITY
 
-  /** The number of the first call of a delivery. */
+  /** Returns the call number with which this delivery starts: 1, or the remembered number. */
   firstCallOf(members: Deliveries): number {
     const name = this.#nextCalls.size > 0 && nameOf(members)
     return (name && this.#nextCalls.get(name)) || 1
@@ -27,8 +28,11 @@ export class InterruptedRetries {
   }
 
   /**
-   * Also call it when the cooldown of a neighbour releases a message before its next retry. The step keeps one count during each wait, as
-   * one lane would. So a poison message dies, but the outage of a service does not make dead letters of all its messages at once.
+   * Remembers the next call number of a released message. Also call it if another message's cooldown releases this one
+   * before its next retry.
+   *
+   * The step saves only one count for each cooldown, as if it had a single lane. So a poison message eventually becomes
+   * a dead letter, but an outage does not dead-letter all messages at once.
    */
   keep(members: Deliveries, callNumber: number): void {
     const [first] = members
@@ -40,7 +44,10 @@ export class InterruptedRetries {
   }
 }
 
-/** `undefined` unless the call is for one message or one part, and that message keeps coming back. */
+/**
+ * Returns the key under which a count is kept, or `undefined` unless the call is for a single message or part that
+ * keeps coming back.
+ */
 function nameOf([only, second]: Deliveries): string | undefined {
   if (!only || second || !hasReturnedOften(only.held)) return undefined
   return JSON.stringify([only.queue, only.id, only.attempt, indexesOf(only.held)])

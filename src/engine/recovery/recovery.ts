@@ -1,15 +1,16 @@
 /**
- * A failed call comes here, and leads to a settlement or to the next call. Read this folder from the top down:
+ * Handles a failed call of a user's function: it settles the message, or arranges another call. `Calls` in
+ * `../step/work.ts` creates a `Recovery` for a value when it first needs one. Start reading this folder here:
  *
  *     a call throws ──▶ recover ──▶ decide ──▶ fail ──▶ settle ──▶ the store ──a delay, and a new claim──▶ admit ──▶ the next call
  *                                              └──work that has passed a stage waits in its lane──▶ outlast ──┘
  *
  *   batches/      finds the members at fault in a failed batch, and hands each back to this file
- *   cooldowns/    says where work waits after a `RetryAfter`
- *   outages/      says who waits while a service is down, and for how long
- *   symptoms/     reads from an error whether a service may be down
+ *   cooldowns/    decides where work waits after a `RetryAfter`
+ *   outages/      decides which messages wait while a service is down, and for how long
+ *   symptoms/     infers from an error whether a service may be down
  *
- * `decide` and `fail` stand in `../delivery/failure/`, because `delivery.fail()` calls them too.
+ * `decide` and `fail` are in `../delivery/failure/`, because `delivery.fail()` calls them too.
  */
 
 import { PartClaim } from '../claim/part-claim.ts'
@@ -41,12 +42,16 @@ export class Recovery {
     return this.#search
   }
 
-  /** Resolves when the members of a failed call have ended or moved on. Rejects with the error if the call had no member. */
+  /**
+   * Handles a failed call. Resolves when its members are settled or have been passed downstream. Rejects with the error
+   * if the call had no delivery that could fail.
+   */
   async recover(members: Deliveries, thrown: unknown, callNumber: number): Promise<void> {
     if (isMemberErrors(thrown)) return this.search.onMemberErrors(thrown, callNumber)
     const [first] = members
     if (!first) throw thrown
-    // A handler may throw after its commit. Its message is acked then, and must not run again.
+    // A handler may throw after committing a transaction that acked its message. Check that first, because such a
+    // message must not run again.
     if (members.some(({ root }) => root.ackWatch))
       await Promise.all(members.map(({ root }) => root.forgetTransaction()))
 
@@ -55,7 +60,10 @@ export class Recovery {
     await this.caller.settle(call.others, call.end, call.error)
   }
 
-  /** `message` is the only unsettled member of the call, or has ended already. */
+  /**
+   * Handles the failure of a single message: retries it in place, or fails it. `message` is the only unsettled member
+   * of the call, or has already ended.
+   */
   async recoverMessage(message: AnyDelivery, call: FailedCall): Promise<unknown> {
     const { error, refusal, number } = call
     if (refusal) return call.waitOut(refusal)
@@ -69,16 +77,23 @@ export class Recovery {
     return runAgain(this.caller, [message], number + 1, 'asked')
   }
 
-  /** Ends a member as the policies have decided. In an outage, its lane may keep the member for `outlast` instead. */
+  /**
+   * Settles a member as the failure policies have decided. In an outage, the member may stay in its lane instead, and
+   * `outlast` then calls it again.
+   */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
     const { caller } = this
-    // A fresh message waits in its store. An attempt to prepare it would make the step record all later payloads.
+    // A message without finished work waits in its store. Skip `tryPrepare` for it, which would make the step record
+    // all later payloads.
     if (isOutage(decision) && !isFresh(member) && caller.inputs.tryPrepare(member, 'outage'))
       return void this.#laneOf().onOutage(member, error, decision)
     return caller.settle([member], () => fail(member, error, decision), error)
   }
 
-  /** Before each call: returns the members that get it, and sends back those that must wait for a probe. */
+  /**
+   * Call it before each call. Returns the members that may be called now, and requeues those that must wait for an
+   * outage to end.
+   */
   admit(members: Deliveries): Deliveries {
     return this.#laneOf().admit(members)
   }
@@ -108,7 +123,7 @@ export class Recovery {
     while (lane.staying.length > 0) {
       const staying = new Set(lane.staying.map(({ held }) => held))
       const members = caller.deliveries.filter(({ held }) => staying.has(held))
-      // A `RetryAfter` of the last round says nothing about this one.
+      // Reset the batch search, because a `RetryAfter` of the previous round does not apply to this one.
       this.#search = undefined
       result = await caller.attemptAfter(caller.lendLane(members, lane.nextRound()), members, 1, 'outage')
     }

@@ -1,4 +1,7 @@
-/** Counts the acked messages that have gone into an RxJS operator and have not come out, as under `autoAck` in a `delay`. */
+/**
+ * Counts the acked messages that have entered one RxJS operator (a `Box`) and have not come out, for example in a
+ * `delay` under `autoAck`. A shutdown cannot release such messages, so it uses these counts to wait for them.
+ */
 
 import { AckedBuffer } from '../../claim/acked-buffer.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -8,33 +11,42 @@ import type { Box } from './box.ts'
 
 export class AckedCounts {
   readonly box: Box
-  /** The first message that leaves decides: as its delivery, or as another value, such as the result of `map`. */
+  /**
+   * Whether messages leave the operator as deliveries, or as other values, such as the results of `map`. The first
+   * message that leaves decides.
+   */
   leaveAs: 'deliveries' | 'values' | undefined
-  /** The box has begun a promise or an inner Observable for a value, as `mergeMap` does. So it is no buffer. */
+  /**
+   * `true` if the operator has started a promise or an inner Observable for a value, as `mergeMap` does, and so is more
+   * than a buffer.
+   */
   worksInside = false
-  /** By the owner, because a `merge` may join several consumers. */
+  /** One count for each consumer, because a `merge` may join several. */
   readonly counts = new Map<SettledWork, AckedBuffer>()
 
   constructor(box: Box) {
     this.box = box
   }
 
-  /** The operator has used the counted messages up, or has dropped them on purpose. */
+  /** `true` if the operator holds no counted message any more: it has consumed them, or dropped them on purpose. */
   get isEmpty(): boolean {
     return (this.worksInside || !this.box.isSilent) && this.box.isIdle
   }
 
-  /** Forgets the messages that have left unseen, as most members of an array do after `map` and `bufferCount`. */
+  /**
+   * Call it before a value enters. Forgets the messages that have left without being counted, as most members of an
+   * array do after `map` and `bufferCount`.
+   */
   beforeValue(): void {
     if (this.counts.size > 0 && this.leaveAs !== 'deliveries' && this.isEmpty) this.end(false)
   }
 
-  /** A message has left the box in another way than through its output. */
+  /** Subtracts one message that has left the operator by another way than its output. */
   takeOne(): void {
     this.#first?.subtract()
   }
 
-  /** The value stands for at most `weight` messages. */
+  /** Counts a value that enters the operator, and stands for at most `weight` messages. */
   add(held: HeldClaim, weight = 1): AckedBuffer {
     const count = this.counts.get(held.settledWork) ?? new AckedBuffer(this, held.settledWork, held)
     count.size += 1
@@ -42,7 +54,10 @@ export class AckedCounts {
     return count
   }
 
-  /** A value has come out. If it stands for one of the messages without being its delivery, returns the count of that message. */
+  /**
+   * Call it when the operator emits a value. If the value stands for a counted message but is not its delivery, returns
+   * that message's count.
+   */
   onValue(deliveries: Deliveries): AckedBuffer | undefined {
     const isOwn = deliveries.some(({ held }) => held.buffer && held.buffer === this.counts.get(held.settledWork))
     const count = this.#first
@@ -52,7 +67,10 @@ export class AckedCounts {
     return deliveries.length === 0 ? count : undefined
   }
 
-  /** Unless `isCut`, the operator has dropped the missing messages on purpose, as `filter` does. */
+  /**
+   * Resets the counts. With `isCut`, the remaining messages are lost. Otherwise the operator has dropped them on
+   * purpose, as `filter` does.
+   */
   end(isCut: boolean): void {
     for (const count of this.counts.values())
       if (isCut) count.drop()

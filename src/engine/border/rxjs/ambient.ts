@@ -1,4 +1,7 @@
-/** A value that holds during one synchronous call. It gets past RxJS, whose `subscribe` and `unsubscribe` pass no context on. */
+/**
+ * A variable that is set for the duration of one synchronous call. It carries context through RxJS's `subscribe` and
+ * `unsubscribe`, which have no parameter for it.
+ */
 export class Ambient<T> {
   value: T | undefined
 

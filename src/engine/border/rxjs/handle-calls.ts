@@ -1,20 +1,27 @@
 /**
- * Counts the calls of `handle` that work on the offers of one source, and notices an operator that cancels one call for the next.
+ * Counts the running calls of `handle` on the messages of one source, for `Offers`. It also detects an operator that
+ * cancels one call to start the next, as `switchMap` does.
  *
- * `switchMap` does that. The cancelled message goes back to its queue, comes again, and cancels the next message, for ever. So
- * from the first such switch on, the source offers one message at a time.
+ * The cancelled message would be released, be delivered again, and cancel the next message, for ever. So after the
+ * first such switch, the source emits only one message at a time.
  */
 import type { Reporter } from '../../observe/reporter.ts'
 
 export class HandleCalls {
   running = 0
-  /** The running calls that only await the store's confirmation. Their next messages may be claimed already. */
+  /**
+   * How many running calls only await the store's confirmation of their settlement. Their next messages may already be
+   * claimed.
+   */
   settling = 0
   /** An operator has cancelled one call for the next. */
   hasSwitched = false
   #wasJustCancelled = false
 
-  /** `isNewOffer`: the operator is receiving an offer right now. Otherwise it has taken this one from its buffer. */
+  /**
+   * Records the start of a call. `isNewOffer` is `true` if the message is just being pushed into the operator, and
+   * `false` if the operator has taken it from its buffer.
+   */
   onBegan(isNewOffer: boolean, reporter: Reporter | undefined): void {
     if (this.#wasJustCancelled && (isNewOffer || this.running === 0) && !this.hasSwitched) {
       this.hasSwitched = true

@@ -1,4 +1,8 @@
-/** Finds what the operators of one box wait for: a promise, an inner Observable or anything else that a value has begun. */
+/**
+ * Finds what the RxJS operators in one `Box` are waiting for: a promise, an inner Observable, or any other subscription
+ * that a value has started. It looks at the subscriptions that RxJS has attached to their subscribers. The box uses
+ * this to tell whether it still holds a value.
+ */
 import type { Subscription } from 'rxjs'
 import { isSubscriber } from '../../async/subscriber.ts'
 import { finalizersOf, joined, type Link, mayKeepValues } from './links.ts'
@@ -7,11 +11,17 @@ import { fed, isWait, markFed, markWired } from './wiring.ts'
 export class Inside {
   readonly output: Link
   readonly boxes: { has(output: Link): boolean }
-  /** The last subscriber before each `share` and each user's operator. A search from the output does not get there. */
+  /**
+   * The last subscriber before each `share` and each hand-written operator. A search from the box's output cannot reach
+   * them.
+   */
   hiddenRoots: Set<Link> | undefined
-  /** From the output of the operator that has called `handle` last, to the output of the box. */
+  /** The chain of subscribers from the output of the operator that last called `handle` to the output of the box. */
   handleChain: readonly Link[] | undefined
-  /** What the inner operators of a row waited for after its latest value. Later output does not prove that they are empty. */
+  /**
+   * What each inner operator of a composed box was waiting for after the latest value. Later output does not prove that
+   * those operators are empty.
+   */
   #innerWaits: readonly (Subscription | undefined)[] = []
 
   /** `boxes` has the outputs at which another box begins. */
@@ -25,8 +35,9 @@ export class Inside {
   }
 
   /**
-   * Whether the latest value has begun a promise or an inner Observable, in a box of one operator. That is the newest subscriber of
-   * its output. A search would pass the input of each group, for each value.
+   * Whether the latest value has started a promise or an inner Observable, for a box with a single operator. It checks
+   * only the newest subscriber of the output, because a full search would visit the input of every group for each
+   * value.
    */
   get hasBegunWork(): boolean {
     if (this.hiddenRoots) return this.findWait(isSubscriber) !== undefined
@@ -54,7 +65,10 @@ export class Inside {
     this.handleChain = chain
   }
 
-  /** Finds a wait that `counts`, at these outputs, or else at those of all operators on the way of the values. */
+  /**
+   * Returns a pending subscription for which `counts` is true. It searches `outputs`, or by default the outputs of all
+   * operators that the values pass.
+   */
   findWait(counts: (wait: Subscription) => boolean, outputs = this.#outputs()): Subscription | undefined {
     for (const output of outputs) {
       const wait = finalizersOf(output).findLast((each): each is Subscription => isWait(each) && counts(each))

@@ -1,15 +1,16 @@
 /**
- * Shares the lanes behind an RxJS operator among the sources before it, such as those of its `merge`.
+ * Divides the lanes (concurrency slots) downstream of an RxJS operator among the sources upstream of it, for example
+ * the sources of an `rx.merge`. Each source registers one `LaneShare` as its throttle.
  *
- * Each source requests a message for each free lane, because the other queues may be empty. It cannot take a request back. So
- * this throttle lets the sources together claim as many messages as there are lanes. Each may claim one more whenever all its
- * messages have begun. Otherwise a busy source would starve the others.
+ * Each source requests a message for every free lane, because the other queues may be empty, and it cannot withdraw a
+ * request. So this throttle lets the sources together claim only as many messages as there are lanes. A source may
+ * claim one more whenever work has begun on all its messages. Otherwise a busy source would starve the others.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { Outlet } from '../../source/border.ts'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.ts'
 
-/** The counts of all sources before one outlet. */
+/** The combined counts of all sources that feed the same lanes. */
 interface Pool {
   readonly outlet: Outlet
   readonly shares: Set<LaneShare>
@@ -28,7 +29,10 @@ const pools = new WeakMap<Outlet, Pool>()
 
 /** The throttle of one source. It admits every claim while no other source feeds the same lanes. */
 export class LaneShare implements ClaimThrottle {
-  /** The operators take more messages at once than the lanes behind them show. `Offers` sets it. */
+  /**
+   * `true` if the RxJS operators take more messages at once than the downstream lanes request. This throttle then sets
+   * no limit. `Offers` sets the flag.
+   */
   isWide = false
   #pool: Pool | undefined
   #requested = 0
@@ -114,7 +118,7 @@ export class LaneShare implements ClaimThrottle {
   #mayClaimOneMore({ outlet, holders, requested, notBegun }: Pool): boolean {
     // With `autoAck`, a message that is settled may still wait for a lane.
     if (this.#requested + this.#notBegun.size > 0 || (this.#isAutoAck && outlet.hasValues)) return false
-    // Leaves the free lanes to the claims that are on their way. Otherwise a quick source would take them all, one by one.
+    // Leave the free lanes to the claim requests in flight. Otherwise a fast source would take them all, one by one.
     return !holders.has(this) || requested + notBegun < outlet.demand + holders.size
   }
 }

@@ -1,6 +1,6 @@
 /**
- * An *offer* is a delivery or a batch that an RxJS operator has got. It stays claimed until it is settled, or until the
- * operator that has it ends.
+ * Tracks one *offer*: a delivery or a batch that `Offers` has pushed into an RxJS operator. It records which operators
+ * currently hold it. The offer stays claimed until it is settled, or until those operators end.
  */
 
 import type { Reader } from '../../async/reader.ts'
@@ -17,12 +17,15 @@ export class Offer {
   readonly isBatch: boolean
   readonly number: number
   readonly offers: Maker
-  /** Several, if it has taken several ways or has come out of another box than it went into. */
+  /**
+   * The operators that may hold the offer. There are several if it has taken several paths, or has come out of another
+   * box than it went into.
+   */
   readonly places: Box[] = []
-  /** It has left its first box. */
+  /** `true` once the offer has left its first box. */
   hasMoved = false
 
-  /** `number` counts the offers of one maker, from 1. */
+  /** `number` is the offer's sequence number within its `Offers`, starting at 1. */
   constructor(claims: readonly HeldClaim[], isBatch: boolean, number: number, offers: Maker) {
     this.claims = claims
     this.isBatch = isBatch
@@ -38,7 +41,10 @@ export class Offer {
     return this.places.length > 0 && this.places.every(({ awaitsInput }) => awaitsInput)
   }
 
-  /** Without `from`, a flow has emitted the offer. */
+  /**
+   * Records that the offer has moved from the box `from` to the box `place`. Omit `from` if a flow has emitted the
+   * offer.
+   */
   moveTo(place: Box, from = this.places.at(-1)): void {
     const index = from ? this.places.indexOf(from) : -1
     this.hasMoved ||= this.places.length > 0
@@ -47,7 +53,9 @@ export class Offer {
   }
 }
 
-/** A lane, a loop or `handle` takes a value with these deliveries. Returns their offers. */
+/**
+ * Call it when a lane, a loop or `handle` takes a value. Marks the offers of its deliveries as begun, and returns them.
+ */
 export function beginOffers(value: unknown, deliveries: Deliveries, by?: 'handle'): Offer[] {
   const begun = offersIn(deliveries)
   if (Array.isArray(value)) for (const maker of new Set(begun.map(({ offers }) => offers))) maker.onBuffer(begun)

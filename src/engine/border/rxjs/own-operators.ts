@@ -1,12 +1,13 @@
 /**
- * Recognises an operator that a user has written with `new Observable`, and joins its two subscribers into one chain.
+ * Recognises an operator that a user has written with `new Observable`, and links its input subscriber to its output
+ * subscriber. Without that link, a source could not find its sink, and the sink's shutdown would not reach it.
  *
  *     new Observable((output) => source.subscribe({ next, error, complete }))      the observer becomes the *input*
  *
- * RxJS does not chain that input to the output, and an independent pipeline subscribes in the same way. If `pipe` has
- * handed the flow to the operator, there is no doubt. After a direct call, the subscription is a *candidate*, which
- * starts when the enclosing subscribe has returned. It is the input if the Observable then has a teardown, and no other
- * flow feeds that Observable.
+ * RxJS does not link the two, and an independent pipeline subscribes in the same way. If the operator got the flow from
+ * `pipe`, the subscription is certainly its input. If the operator was called directly, the subscription is only a
+ * *candidate*, and starts when the enclosing `subscribe` has returned. It counts as the input if the Observable then
+ * has a teardown, and no other flow feeds that Observable.
  */
 
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'
@@ -21,11 +22,14 @@ interface Candidate {
   readonly input: Link
   readonly output: Link
   readonly within: BoxSubscription
-  /** The functions that start the waiting flows. A flow needs its scope, so it waits until the candidate is judged. */
+  /**
+   * The functions that start the waiting flows. A flow needs its sink's scope, so it waits until the candidate is
+   * decided.
+   */
   readonly starts: (() => void)[]
 }
 
-/** The innermost subscribe of a box on the stack. */
+/** The innermost `BoxSubscription` whose `subscribe` is on the call stack. */
 export const current = new Ambient<BoxSubscription>()
 /** The candidate that is subscribing now. */
 const undecided = new Ambient<Candidate>()
@@ -59,7 +63,8 @@ export class BoxSubscription {
     try {
       return current.during(this, () => subscribing.during(this.#output, () => observable.subscribe(this.#output)))
     } finally {
-      // Without a teardown, the sink would wait for ever for a consumer that a `take` has left.
+      // If the operator has no teardown for its input, add one. Otherwise the sink would wait for ever for a consumer
+      // after a `take` has unsubscribed.
       const latest = this.#latest
       if (latest && !this.#hasTeardown(latest.input, this.#linksFrom(latest.output), before))
         this.#output.add(latest.input)
@@ -99,9 +104,12 @@ export class BoxSubscription {
     return chainOf(output, (link) => link === this.#output)
   }
 
-  /** Whether user code has arranged that one of the outputs can end the input. Millrace has added `before` finalizers. */
+  /**
+   * Whether user code has added a teardown by which one of these outputs can close the input. The first `before`
+   * finalizers of the box's own output are Millrace's, and do not count.
+   */
   #hasTeardown(input: Link, outputs: readonly Link[], before: number): boolean {
-    // A set, because two subscriptions may contain each other.
+    // Use a set to avoid an endless loop, because two subscriptions may contain each other.
     const reached = new Set(outputs.flatMap((each) => finalizersOf(each).slice(each === this.#output ? before : 0)))
     for (const each of reached) {
       if (each === input || !('closed' in each)) return true
@@ -128,7 +136,7 @@ export function subscribeObserver<T>(
   subscribe: (input: Subscriber<T>) => Subscription,
 ): Subscription {
   const operator = observer.next && operatorOn(flow, observer)
-  // A Subject may have other subscribers, which outlive the sink.
+  // A Subject does not count as an operator, because its other subscribers may outlive the sink.
   const mayBeOperator = observer.next && observer.complete && !isObservable(observer)
   return new Observable<T>((input) => {
     if (operator) return operator.addInput(input, () => subscribe(input))
@@ -138,7 +146,8 @@ export function subscribeObserver<T>(
 
 /** Finds the operator to which `pipe` has handed this flow. It may subscribe late, after a delay or an error. */
 function operatorOn(flow: BaseFlow<unknown>, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
-  // Downstream of a handler, a stop would spend its whole grace on an operator that never completes.
+  // Downstream of a handler, require a `complete` callback. Otherwise a shutdown would spend its whole grace period
+  // waiting for an operator that never completes.
   if (current.value?.source === flow) return complete || !flow.isHandled ? current.value : undefined
   return complete && [...(flow.takers ?? [])].find(({ lacksInput }) => lacksInput)
 }
@@ -147,7 +156,8 @@ function operatorOn(flow: BaseFlow<unknown>, { complete }: Partial<Observer<neve
 export function whenSinkIsKnown(flow: BaseFlow<unknown> | undefined, start: () => void): void {
   if (!undecided.value) return start()
   const { within, starts } = undecided.value
-  // An Observable that builds a flow is not an operator on it. But an operator of `pipe` may build on its source.
+  // An Observable that creates a flow is not an operator on that flow, so there is nothing to wait for. An operator of
+  // `pipe` is an exception, because it may build the flow from its source.
   if (flow && within.built.has(flow) && !within.source) return start()
   const [inContext, output] = [captureContext(), subscribing.value]
   starts.push(() => inContext(() => subscribing.during(output, () => whenSinkIsKnown(flow, start))))

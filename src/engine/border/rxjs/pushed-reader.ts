@@ -1,6 +1,9 @@
 /**
- * Turns an Observable into a reader. The pushed values wait in a buffer until a lane or a loop calls `next()`. As an `Outlet`, the
- * reader shows the waiting calls to the sources before the Observable, so that they claim no more than that.
+ * Adapts an Observable to a `Reader`, so that lanes or a loop can pull its values. Pushed values are buffered until
+ * `next()` is called. `asFlow` creates it.
+ *
+ * The reader is also the `Outlet` that shows the number of pending `next()` calls to the sources upstream of the
+ * Observable, so that they claim no more than that.
  */
 
 import { isObservable, Subscriber, Subscription } from 'rxjs'
@@ -38,7 +41,10 @@ export class PushedReader<T> implements Reader<T> {
     return !this.#reading.closed
   }
 
-  /** How many calls of `next()` wait. A loop that is busy with the values of another stream still wants one result. */
+  /**
+   * The number of pending `next()` calls. A loop that is only busy with the values of another stream counts as wanting
+   * one result.
+   */
   get demand(): number {
     return this.#values.demand || (this.#unread.size > 0 && !this.hasValues ? 1 : 0)
   }
@@ -48,7 +54,7 @@ export class PushedReader<T> implements Reader<T> {
     return this.#unread.hasResults
   }
 
-  /** Whether a handler upstream with so many lanes must wait, because the reader has not taken its results. */
+  /** Whether an upstream handler with this many lanes must pause, because its earlier results have not been read. */
   isBehind(lanes: number): boolean {
     return this.#unread.isBehind(lanes) && this.#mayPause && this.isOpen
   }
@@ -76,7 +82,10 @@ export class PushedReader<T> implements Reader<T> {
     if (!this.#box) this.#subscribe(this, (value) => this.#buffer(value))
   }
 
-  /** Passes each value straight on. This reader is then no outlet, so the sources see the demand of the next one. */
+  /**
+   * Pushes each value straight to `observer`, without a buffer. This reader is then not the outlet, so the sources see
+   * the demand of the next reader downstream.
+   */
   async each(observer: (value: T) => void): Promise<void> {
     const end = this.#values.next()
     this.#subscribe(this.scope.border.outlet, observer)
@@ -98,7 +107,8 @@ export class PushedReader<T> implements Reader<T> {
     this.#unread.add(deliveriesOf(value).length > 0 ? 'delivery' : isResult ? 'result' : 'other')
     this.#values.push(value)
     if (isRequested) this.#onRead(value)
-    // The loop's body may wait for the end of an earlier group or window, which needs further results.
+    // Never pause the handler once groups or windows are buffered. The loop's body may be waiting for an earlier one to
+    // end, which needs further results.
     else if (isObservable(value)) this.#mayPause = false
   }
 
@@ -120,7 +130,8 @@ export class PushedReader<T> implements Reader<T> {
     const exit: Subscriber<T> = new Subscriber<T>({
       next: (value: T) => {
         const deliveries = deliveriesOf(value)
-        // A source cannot refuse a stage that begins later, as in a group.
+        // Check for `autoAck` here too, because the source could not see a stage that starts later, for example in a
+        // group.
         const error = refuseOtherCopy(value) ?? scope.refuseAutoAck(deliveries[0]?.held.options)
         if (error) return exit.error(error)
         if (deliveries.length === 0 && this.#box?.section.passing?.isResult) scope.expectSettlement()

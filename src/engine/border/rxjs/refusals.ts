@@ -1,11 +1,17 @@
-/** Ends a chain that subscribes again and again to a flow that is closed for good. */
+/**
+ * Stops the endless loop that `retry()` or `repeat()` would cause by resubscribing to a flow that is permanently
+ * closed. `BaseFlow` ends each subscription to such a flow through this class.
+ */
 import type { Clock } from '../../../contract/runtime/clock.ts'
 import type { Scope, ScopeOptions } from '../../source/scope.ts'
 import { chainOf, type Link } from './links.ts'
 
 /** How often one chain may subscribe to a closed flow. */
 const MAX_REPEATS = 3
-/** After so many subscriptions a closed flow takes `SLOW_END_MS` to answer, for loops whose chain is broken by `share`. */
+/**
+ * After this many subscriptions, a closed flow delays its completion by `SLOW_END_MS`. That slows down a loop that
+ * cannot be stopped because a `share` hides its subscribers.
+ */
 const MAX_QUICK_ENDS = 100
 const SLOW_END_MS = 1_000
 
@@ -17,8 +23,8 @@ export class Refusals {
   readonly #failedSinks = new WeakSet<ScopeOptions>()
 
   /**
-   * Returns the function that ends this subscription. It emits the error, which ends `repeat()`. A later subscription may be that of
-   * `retry()`, so it completes, unless it belongs to another sink.
+   * Returns the function that ends this subscription. The first subscription gets the error, which stops a `repeat()`.
+   * A later subscription may come from `retry()`, so it completes instead, unless it belongs to another sink.
    */
   endOf(subscriber: Link, { options }: Scope, clock: Clock): (error?: Error) => void {
     const isFirst = !this.#hasEmittedError || (options.isSink && !this.#failedSinks.has(options))
@@ -30,7 +36,10 @@ export class Refusals {
     }
   }
 
-  /** Nothing ends `repeat()` and `retry()` together. Then this completes the first subscriber that stays the same in each round. */
+  /**
+   * Completes a subscription. Neither an error nor a completion stops `repeat()` combined with `retry()`. So after a
+   * few rounds, this completes the first downstream subscriber that is the same in every round.
+   */
   #complete(subscriber: Link, clock: Clock): void {
     const chain = chainOf(subscriber)
     for (const each of chain) this.#repeats.set(each, (this.#repeats.get(each) ?? 0) + 1)

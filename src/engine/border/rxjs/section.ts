@@ -1,9 +1,10 @@
 /**
- * A *section* is all RxJS operators between some flows and their next reader: a step, a loop, a sink or a subscriber. It
- * consists of boxes, and tells a stop whether they hold results.
+ * A *section* is the sequence of RxJS operators between some flows and their next reader: a step, a loop, a sink or a
+ * subscriber. It consists of one `Box` for each operator, and tells a shutdown whether they still hold results.
  *
- * It also follows an error. If a box fails while it gets a delivery, the operator has thrown for that message. The throw
- * counts an attempt only if the error leaves this section and all later ones, so that no `retry` has caught it.
+ * It also tracks errors. If an operator fails while it receives a delivery, it has thrown for that message. That counts
+ * as a failed attempt only if the error passes through this section and all later ones without being caught, for
+ * example by `retry`.
  */
 
 import { isAbortError } from 'abort-controller-x'
@@ -22,9 +23,9 @@ import { letComplete, markWired } from './wiring.ts'
 /** The steps, the loop or the sink of Millrace downstream of a section. */
 export interface SectionReader {
   readonly outlet: Outlet | undefined
-  /** Closes when that reader has left, which may be long after the last value. */
+  /** Closes when the reader stops reading, which may be long after the last value. */
   readonly reading: Subscription
-  /** The values wait for lanes, which leave them behind at a cancel. */
+  /** `true` if the values are buffered for lanes, which do not process them after a cancel. */
   readonly buffersForLanes: boolean
 }
 
@@ -32,7 +33,7 @@ export interface SectionReader {
 export interface Passing {
   readonly box: Box
   readonly number: number
-  /** Those in the value, or those that a box has replaced by the value. */
+  /** The deliveries in the value, or the deliveries from which an operator has made the value. */
   readonly deliveries: Deliveries
   readonly isResult: boolean
   hasError: boolean
@@ -49,7 +50,10 @@ export class Section {
   readonly boxes = new Map<Link, Box>()
   passing: Passing | undefined
   #latestOffer: Offer | undefined
-  /** The throws whose error is crossing this section right now. */
+  /**
+   * The callbacks of the errors that are passing through this section right now. Each is told whether its error was
+   * caught.
+   */
   #crossing: Verdict[] = []
 
   constructor(outer: Scope, exit: Link, reader?: SectionReader) {
@@ -75,7 +79,7 @@ export class Section {
     markWired(exit)
   }
 
-  /** Whether RxJS operators stand elsewhere in the flow. */
+  /** Whether the flow has RxJS operators outside this section. */
   get hasOthers(): boolean {
     return [...this.scope.tails].some((tail) => tail.kind === 'operators' && tail !== this.tail)
   }
@@ -86,7 +90,8 @@ export class Section {
     const passing = { box, number: box.latestIn, deliveries: carried, isResult, hasError: false }
     const latest = deliveries[0] ? deliveries[0].held.offer : this.#latestOffer
     this.#latestOffer = latest
-    // A result reaches a subscriber. The promise of a handler completes just after its value.
+    // A handler's result has reached the final subscriber, so check that its message was settled. Wait for a microtask,
+    // because the handler's promise completes just after its value.
     if (!deliveries[0] && !box.next && !this.reader && latest) queueMicrotask(() => latest.offers.warnIfLost(latest))
     this.passing = passing
     try {
@@ -97,14 +102,19 @@ export class Section {
     if (passing.hasError) this.#onCaught()
   }
 
-  /** A flow is about to end, with the error of a signal or of a close. Warns if that cuts results off. */
+  /**
+   * Call it before a flow ends this section's input. Warns if an abort, a close or a shutdown cuts off pending results.
+   */
   beforeEnd(error: Error | undefined): void {
     const { tail, scope } = this
     if (scope.isCut || error instanceof CancelledError) warnOfCut([tail], scope.isCut ? 'grace' : 'source-signal')
     else if (error && tail.origin && tail.isAtWork()) tail.onCut('unsubscribed')
   }
 
-  /** A box fails. `emit` passes its error on. */
+  /**
+   * Call it when a box fails. Attributes the error to the delivery that is passing, if any, and forwards it with
+   * `emit`.
+   */
   onError(box: Box, error: unknown, emit: () => void): void {
     const { passing } = this
     if (passing && !passing.hasError && !isAbortError(error) && box.latestOut < passing.number)
@@ -116,14 +126,19 @@ export class Section {
     this.#passError(box.next?.links[0], emit)
   }
 
-  /** A flow fails with the error of these throws. */
+  /**
+   * Passes a flow's error into this section. `verdicts` are the callbacks of the upstream throws that have caused it.
+   */
   enterError(error: unknown, input: Link, verdicts: Verdict[]): void {
     this.#crossing.push(...verdicts)
     this.#passError(input, () => input.error(error))
     this.#onCaught()
   }
 
-  /** A flow subscribes. If `retry` does that, the caught message must be back before the next claim, to keep its place. */
+  /**
+   * Call it when a flow is subscribed to. If `retry` is resubscribing, the message whose error it caught must be
+   * released before the next claim, to keep its position.
+   */
   onInputOpened(): void {
     this.#onCaught()
     for (const { offers } of offersIn(this.passing?.deliveries ?? [])) offers.onResubscribed()

@@ -1,6 +1,7 @@
 /**
- * Ends a flow whose RxJS operator waits for more messages than it will get, as `bufferCount` and `toArray` do. Decision 0056 says why
- * the source does not send more.
+ * Detects a deadlock in which an RxJS operator, such as `bufferCount` or `toArray`, waits for more messages while the
+ * source waits for those in the buffer to be settled. `Offers` then ends the flow with an error. Decision 0056 in
+ * `docs/decisions` explains why the source does not just send more.
  */
 
 import { PipelineError } from '../../../contract/errors/errors.ts'
@@ -11,7 +12,10 @@ const STARVED =
   'an RxJS operator has dropped a delivery, or waits for more than its source will send, as bufferCount and toArray do. ' +
   'Use batch({ size, withinMs }) of millrace instead. If your code acks in the background, give the source a credit'
 
-/** An unsubscribe, a stop or a `takeUntil` that is due anyway comes first. */
+/**
+ * How long the deadlock must last before it is reported, so that an imminent unsubscribe, shutdown or `takeUntil` can
+ * come first.
+ */
 const PATIENCE_MS = 1_000
 
 export function starvedError(): PipelineError {
@@ -23,13 +27,13 @@ export class StarvedBuffer {
   readonly onStarved: () => void
   #timer: Timer | undefined
 
-  /** `findStarved` returns a message of the operator, for as long as nothing can move. */
+  /** `findStarved` returns one of the buffered messages while the deadlock lasts, and otherwise `undefined`. */
   constructor(findStarved: () => HeldClaim | undefined, onStarved: () => void) {
     this.findStarved = findStarved
     this.onStarved = onStarved
   }
 
-  /** Call it after each change. */
+  /** Restarts the timer. Call it after each change of the offers. */
   update(): void {
     this.#timer?.stop()
     this.#timer = this.findStarved()?.queue.clock.after(PATIENCE_MS, () => {

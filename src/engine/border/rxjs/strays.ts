@@ -1,8 +1,9 @@
 /**
- * Ends a *stray* flow: one that feeds a sink, although `own-operators.ts` could not find that sink.
+ * Shuts down a *stray* flow: a flow that feeds a sink through a hand-written operator, although `own-operators.ts`
+ * could not find that sink.
  *
- * A stray looks like an independent pipeline until the sink's unsubscribe reaches it. That is too late for a drain, so a stop warns.
- * But the sink still waits until the stray has no claim left.
+ * A stray looks like an independent pipeline until the sink's unsubscribe reaches it. By then it is too late to drain
+ * gracefully, so a shutdown warns. The sink still waits until the stray holds no more claims.
  */
 import type { Reader } from '../../async/reader.ts'
 import { onAbort } from '../../async/signals.ts'
@@ -11,17 +12,20 @@ import { Ambient } from './ambient.ts'
 
 interface Leaving {
   readonly scope: Scope
-  /** The stop of a sink unsubscribes, and no operator of the program. */
+  /** `true` if the sink's shutdown has caused the unsubscribe, and `false` if one of the program's operators has. */
   readonly isStop: boolean
 }
 
 /** The sink or the loop that is unsubscribing now. */
 const leaving = new Ambient<Leaving>()
 
-/** The scopes of the flows that have left within this microtask, while no sink was unsubscribing. */
+/** The scopes of the flows that were unsubscribed from within this microtask, while no sink was unsubscribing. */
 const orphans: Scope[] = []
 
-/** Call it when a section ends. An operator such as `timeout` has unsubscribed from its input just before. */
+/**
+ * Makes the sink wait for the flows that were unsubscribed from just now. Call it when a section ends, because an
+ * operator such as `timeout` unsubscribes from its input just before that.
+ */
 export function adoptStrays(sink: Scope): void {
   if (sink.options.isSink) for (const scope of orphans) if (sink.isOlderThan(scope)) sink.onStray(scope.closed())
 }
@@ -31,20 +35,25 @@ export function unsubscribeIn(scope: Scope, unsubscribe: () => void, isStop = le
   leaving.during(scope.options.isSink ? { scope, isStop } : (leaving.value ?? { scope, isStop: false }), unsubscribe)
 }
 
-/** Ends the reader of a flow whose subscriber has left. `isShared`: that subscriber is the input of a `share`. */
+/**
+ * Closes the reader of a flow whose subscriber has unsubscribed. `isShared` is `true` if that subscriber is the input
+ * of a `share`.
+ */
 export function leaveFlow(scope: Scope, reader: Reader<unknown>, isShared: boolean): void {
   if (scope.options.isSink) return void reader.return()
   if (!leaving.value?.scope.options.isSink && orphans.push(scope) === 1) queueMicrotask(() => orphans.splice(0))
   if (!leaving.value || scope.options === leaving.value.scope.options) return void reader.return()
   const { scope: sink, isStop } = leaving.value
-  // A `finalize` may end an independent worker, which keeps its own bounds.
+  // A flow that is older than the sink is an independent worker that a `finalize` is ending. It keeps its own shutdown
+  // deadlines.
   if (!isShared && scope.isOlderThan(sink)) return void leaving.during(undefined, () => reader.return())
   if (isStop)
     for (const { queue, workload } of scope.sources) if (workload.hasClaims) queue.warnings.warn('hidden-source')
-  // The reader may wait for code that holds no message, and the scope may have sources that a `share` keeps running.
+  // Wait for whichever ends first. The reader may be waiting for code that holds no message, and the scope may have
+  // sources that a `share` keeps running.
   const ended = Promise.race([reader.return(), scope.closed()])
   sink.onStray(ended)
-  // With a reader, the scope belongs to a reader further downstream, which may go on.
+  // Do not stop a scope that has its own reader further downstream, because that reader may continue.
   if (sink.options.isSink && !scope.border.hasReader) applyBounds(scope, sink.options, ended, isStop)
 }
 

@@ -1,8 +1,9 @@
 /**
- * The messages that a source has claimed for the width of an RxJS operator, and has not offered yet. They go back to the queue
- * if the operator turns out to be full.
+ * Holds the messages that a source has claimed in the expectation that an RxJS operator has capacity for them (see
+ * `width.ts`), but has not pushed into it yet. `Offers` releases them if the operator turns out to be full.
  *
- * A request cannot be taken back, so this is also the throttle that keeps the source from claiming them again.
+ * A pending `next()` cannot be withdrawn, so this class is also a throttle that keeps the source from claiming them
+ * again.
  */
 import { Fifo } from '../../async/fifo.ts'
 import type { ClaimContext } from '../../claim/context.ts'
@@ -15,9 +16,15 @@ export class Surplus<T> implements ClaimThrottle {
   readonly room: () => number
   readonly values = new Fifo<T>()
   readonly #blocked = new BlockedClaimants()
-  /** No claim goes out before these releases are confirmed, or later messages would overtake theirs. */
+  /**
+   * The number of unconfirmed releases. No claim is sent until they are confirmed, or later messages would overtake the
+   * released ones.
+   */
   #releases = 0
-  /** The same holds for the messages of a claim that was already on its way. */
+  /**
+   * `true` if a claim request may have been in flight during a release. Its messages are released too, to keep the
+   * order.
+   */
   #isClaimOutdated = false
 
   /** `room` returns how many messages the operator may get now. */

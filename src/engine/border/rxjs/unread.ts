@@ -1,6 +1,7 @@
 /**
- * Decides when a slow loop holds a handler back. Only results count. The values of a merged `Subject` or the empty
- * arrays of `bufferTime` would come anyway, and would starve the handler.
+ * Counts the unread values in a `PushedReader`, and decides when a slow loop should pause the upstream handler. Only
+ * results and deliveries count. Other values, such as those of a merged `Subject` or the empty arrays of `bufferTime`,
+ * arrive regardless, and would starve the handler.
  */
 import { Fifo } from '../../async/fifo.ts'
 
@@ -9,11 +10,17 @@ type Kind = 'delivery' | 'result' | 'other'
 export class Unread {
   readonly #values = new Fifo<Kind>()
   readonly #counts = { delivery: 0, result: 0, other: 0 }
-  /** How many other values would wait if there were no results. */
+  /** How many other values would be unread if there were no results. */
   #flood = 0
-  /** The loop may never get through a flood, so each value that it reads then lets in one more result, but no delivery. */
+  /**
+   * How many extra results may enter. The loop may never catch up with a flood of other values, so each read then
+   * allows one more result, but no delivery.
+   */
   #allowance = 0
-  /** All handlers upstream wait at the same number. With a lower one, a handler would wait until the others have ended. */
+  /**
+   * The number of unread results at which all upstream handlers pause. If one had a lower limit, it would starve until
+   * the others end.
+   */
   #max = 1
 
   get size(): number {

@@ -1,14 +1,20 @@
 /**
- * The *width* is how many messages an RxJS operator has shown that it takes at once: as calls of `handle` side by side, or as
- * one array of a buffer. It doubles while the operator uses all of it, and falls to what the operator has taken when that is full.
+ * Estimates the *width* of an RxJS operator: how many messages it takes at once, either as concurrent calls of `handle`
+ * or as one array of a buffer. RxJS does not reveal that number, and `Offers` needs it to claim enough messages.
+ *
+ * The width doubles while the operator uses all of it. When the operator is full, the width drops to the number that it
+ * has taken.
  */
 export class Width {
   value = 1
-  /** What has shown the width. Once an array has, calls do not count. */
+  /** Whether the estimate comes from calls or from arrays. Once an array has been seen, calls are ignored. */
   shownBy: 'calls' | 'arrays' | undefined
   #wasFull = false
 
-  /** A reader takes an array of so many offers. `isFull`: the operator has closed the array, although it had more or could wait. */
+  /**
+   * Records that a reader has taken an array of `size` messages. `isFull` is `true` if the operator emitted the array
+   * although it had more messages, or could have waited for more.
+   */
   onArray(size: number, isFull: boolean): void {
     if (this.shownBy === 'calls') this.value = 1
     this.shownBy = 'arrays'
@@ -17,8 +23,8 @@ export class Width {
   }
 
   /**
-   * A call has begun at once, beside `others`. After the operator has been full, the width only follows the calls.
-   * Otherwise each attempt to double it would send messages back.
+   * Records that a call has begun without waiting, while `others` were running. Once the operator has been full, the
+   * width no longer doubles, because each failed doubling would release messages.
    */
   onCall(others: number): void {
     if (others === 0 || this.shownBy === 'arrays') return
@@ -26,7 +32,7 @@ export class Width {
     this.value = Math.max(this.value, this.#wasFull ? others + 1 : 2 * others)
   }
 
-  /** An offer waits behind so many calls. */
+  /** Records that a message has to wait while `running` calls are in progress. */
   onFull(running: number): void {
     this.#wasFull = true
     this.value = Math.max(1, running)

@@ -1,7 +1,10 @@
 /**
- * Tells work from an endless stream. From outside, a slow save and a merged heartbeat look alike: both hold the
- * completion up. But the heartbeat belongs to the *wiring*, the subscribers that the first subscription has built. A
- * later subscriber belongs to a value, as the promise in `concatMap(save)` does.
+ * Distinguishes running work from an endless stream inside RxJS operators, so that a shutdown waits for the work and
+ * completes the stream.
+ *
+ * From outside, a slow save and a merged heartbeat look alike, because both delay the completion. But the heartbeat
+ * belongs to the *wiring*: the subscribers that were created when the pipeline first subscribed. Any later subscriber
+ * was created for a value, like that of the promise in `concatMap(save)`.
  */
 import type { Subscription } from 'rxjs'
 import { isSubscriber } from '../../async/subscriber.ts'
@@ -15,14 +18,16 @@ export function markFed(chain: readonly Link[]): void {
   for (const link of chain) fed.add(link)
 }
 
-/** Call it while the pipeline subscribes. */
+/** Marks all subscribers upstream of `root` as wiring, after a microtask. Call it while the pipeline subscribes. */
 export function markWired(root: Link): void {
   queueMicrotask(() => {
     for (const link of treeOf(root)) wired.add(link)
   })
 }
 
-/** Whether an operator has made this subscription for its values. */
+/**
+ * Whether this is an open subscription that an operator has created for a value, instead of being part of the wiring.
+ */
 export function isWait(finalizer: object): finalizer is Subscription {
   return isOpen(finalizer) && !isWiring(finalizer)
 }
@@ -31,29 +36,31 @@ function isWiring(finalizer: object): boolean {
   return fed.has(finalizer) || wired.has(finalizer)
 }
 
-/** Whether such a subscription waits for a call, as for a promise. An unsubscribe may end that call half done. */
+/** Whether a subscription waits for an async call, such as a promise. An unsubscribe may leave that call half done. */
 export function isCall(wait: Subscription): boolean {
   return isSubscriber(wait) && treeOf(wait).some((link) => !finalizersOf(link).some(isOpen))
 }
 
 /**
- * Lets the completion of the sources reach the root. An endless stream that is merged in, or that follows as in `concatWith` and
- * `repeat`, would hold it up. So such a stream ends when the results have come as far as the operator that joins it.
+ * Makes sure that the completion of the sources reaches `root` at a shutdown. An endless stream that is merged in, or
+ * that follows as in `concatWith` and `repeat`, would block it. So such a stream is completed once the results have
+ * reached the operator that joins it.
  */
 export function letComplete(root: Link, sourcesCompleted: Promise<boolean>): void {
   for (const output of treeOf(root)) {
     const inputs = inputsOf(output).filter(isWiring)
     for (const input of inputs) input.add(() => isWiring(input) && onInputEnded(input, output, sourcesCompleted))
-    // The flow may have ended before the stop.
+    // The flow may have ended before the shutdown began, in which case no input will report its end.
     if (inputs[0] && fed.has(output) && !inputs.some((each) => fed.has(each)))
       onInputEnded(inputs[0], output, sourcesCompleted)
   }
 }
 
 function onInputEnded(ended: Link, output: Link, sourcesCompleted: Promise<boolean>): void {
-  // A `share` hides which chains a flow feeds. This input has ended at the stop, so a flow feeds its chain.
+  // A `share` hides which subscribers a flow feeds. This input has ended during the shutdown, so assume that a flow
+  // feeds them.
   markFed(chainOf(output))
-  // A user's operator completes by itself, and may hold results where no subscriber shows them.
+  // Leave a hand-written operator to complete by itself. It may hold results that no subscriber reveals.
   if (joined.has(ended)) return
   const isIdle = !finalizersOf(output).some(isOpen)
   void sourcesCompleted.then((hasCompleted) => {

@@ -1,16 +1,18 @@
 /**
- * Finds the members at fault in a failed batch, and hands each to the recovery. Decision 0056 has the reasons.
+ * Handles a failed call of a batch. It finds the members that are at fault, so that only they lose an attempt, and
+ * hands each of them back to `../recovery.ts`, which calls this class. Decision 0056 in `docs/decisions` has the
+ * reasons.
  *
- *     the call has                              the search
- *     met a `RetryAfter`                        lets all members wait
- *     ended for the abort of one member         repeats the call with the others
- *     one unsettled member                      hands that member to `../recovery.ts`
+ *     if the call                               then the search
+ *     threw a `RetryAfter`                      lets all members wait
+ *     ended because one member was aborted      repeats the call with the other members
+ *     has only one unsettled member             hands that member to `../recovery.ts`
  *     named its bad members                     fails those, and repeats the call with the others
- *     met a service that is down                lets the members of that service wait
- *     failed in any other way                   repeats the call in quarters
+ *     found a service down                      lets the members that need that service wait
+ *     failed in any other way                   repeats the call for each quarter of the batch
  *
- *   group-size.ts       makes the groups smaller where bad members are dense
- *   failed-batches.ts   divides a batch before its first call, if members come back from a search
+ *   group-size.ts       makes the groups smaller where bad members are frequent
+ *   failed-batches.ts   divides a batch before its first call, if it has members from an earlier search
  */
 import { isBatchError } from '../../../contract/errors/batch-error.ts'
 import { cooldownMsOf } from '../../../contract/errors/cooldown.ts'
@@ -27,12 +29,17 @@ import type { Outages } from '../outages/outages.ts'
 import { GroupSize } from './group-size.ts'
 import type { MemberErrors } from './member-errors.ts'
 
-/** A call number beyond any `retryInPlace`. The whole batch has had those retries, so its groups get none. */
+/**
+ * A call number beyond any `retryInPlace` limit. The whole batch has already had those retries, so its groups get none.
+ */
 const NO_RETRY = Number.POSITIVE_INFINITY
 
 export class BatchSearch {
   readonly caller: Caller
-  /** A call has met a `RetryAfter`. The other members of the batch go back in the same way. */
+  /**
+   * Set after a call has got a `RetryAfter` and released its members. The remaining members are released in the same
+   * way.
+   */
   #goBack: Settle | undefined
   /** Set while the groups of a failed call run. */
   #groupSize: GroupSize | undefined
@@ -42,16 +49,19 @@ export class BatchSearch {
     this.caller = caller
   }
 
-  /** Takes the place of the first call, if that would only repeat an earlier search. */
+  /**
+   * Calls the function once for each group, instead of once for the whole batch, which would repeat an earlier search.
+   */
   async resume(groups: readonly Deliveries[]): Promise<void> {
     const { failedBatches } = this.caller.step
-    // A member that has been narrowed down gets no retry in place, which could meet the limit again and again.
+    // A member that a search has already isolated gets no retry in place, which could hit the rate limit again and
+    // again.
     for (const group of groups)
       await this.#runGroup(group, group.length === 1 && failedBatches.hasAny(group) ? NO_RETRY : 1)
     failedBatches.forgetFinished(this.caller.deliveries)
   }
 
-  /** Resolves when the unsettled members of the call have ended, or have moved on. */
+  /** Handles one failed call. Resolves when its unsettled members have been settled or passed downstream. */
   async narrowDown(call: FailedCall): Promise<void> {
     const { unsettled, refusal, error } = call
     const { failedBatches } = this.caller.step
@@ -64,13 +74,17 @@ export class BatchSearch {
     if (refusal) await call.waitOut(refusal, () => this.#onGoBack(call))
     else if (blamed.length === 0 && wasInterrupted(call)) await this.#runAgain(unsettled, call.number)
     else if (unsettled.length <= 1) await this.#handOver(call)
-    // The policies have seen the error of the whole batch. A circuit must not count it again for each group.
+    // The failure policies have already seen the error of the whole batch. A circuit breaker must not count it again
+    // for each group.
     else if (isWhole && this.#groupSize) await this.#runInGroups(unsettled, error, this.#groupSize)
     else await this.#askPolicies(call, blamed)
     failedBatches.forgetFinished(unsettled)
   }
 
-  /** The policies decide for each member, but a circuit counts one failure. Members that run again share one call. */
+  /**
+   * Handles a call that returned a separate error for some members. The failure policies decide for each member, but a
+   * circuit breaker counts only one failure. The members that are retried share one call.
+   */
   async onMemberErrors(errors: MemberErrors, callNumber: number): Promise<void> {
     const limited = [...errors.keys()].filter((member) => cooldownMsOf(errors.get(member)) !== undefined)
     const failed = without([...errors.keys()], limited)
@@ -106,11 +120,12 @@ export class BatchSearch {
     return this.caller.recovery.recoverMessage(member ?? (call.members[0] as AnyDelivery), call)
   }
 
-  /** The policies of one member decide for the whole call. */
+  /** Asks the failure policies of one member, and applies their decision to the whole call. */
   async #askPolicies(call: FailedCall, blamed: Deliveries): Promise<unknown> {
     const { unsettled, error, number } = call
     const first = unsettled[0] as AnyDelivery
-    // The failure of a whole batch says nothing about its first member.
+    // Without a blamed member, skip the outage policy, because the failure of a whole batch says nothing about its
+    // first member.
     const decision = await decide(blamed[0] ?? withoutOutages(first), error, number)
 
     if (decision.kind === 'again') {
@@ -131,7 +146,10 @@ export class BatchSearch {
     return this.#runAgain(without(unsettled, blamed), number)
   }
 
-  /** Each service of the batch gets a call of its own. If a single service is surely down, no member is at fault, and all wait. */
+  /**
+   * Handles an error that looks like an outage. If the members need different services, each service gets its own call.
+   * If they need one service and it is certainly down, no member is at fault, and all of them wait.
+   */
   async #onOutage(
     { unsettled, error, number }: FailedCall,
     blamed: Deliveries,
@@ -152,7 +170,7 @@ export class BatchSearch {
     for (const group of groups) {
       const inOrder = unsettled.filter((member) => group.includes(member))
       await this.#runGroup(inOrder, NO_RETRY)
-      // The `RetryAfter` of one service says nothing about the next.
+      // A `RetryAfter` from one service does not apply to the next service.
       this.#goBack = undefined
     }
   }
@@ -163,9 +181,9 @@ export class BatchSearch {
     this.#groupSize = undefined
   }
 
-  /** A group that fails comes back here, by way of `narrowDown`. */
+  /** Calls the function for successive groups of the members. A group that fails recurses here through `narrowDown`. */
   async #runInGroups(members: Deliveries, error: unknown, size: GroupSize): Promise<void> {
-    // Every group may succeed, and the error must not go unseen then.
+    // Report the error now. If every group succeeds, it would otherwise never be seen.
     reportBatch(members.slice(0, 1), error, members.length)
     for (let at = 0; at < members.length;) {
       const group = members.slice(at, at + size.after(members.length))
@@ -176,7 +194,10 @@ export class BatchSearch {
     }
   }
 
-  /** Each call is progress for the whole batch. Otherwise the members that wait for their turn would outlast `maxLeaseMs`. */
+  /**
+   * Calls the function for one group. That counts as progress for the whole batch, or the waiting members would exceed
+   * `maxLeaseMs`.
+   */
   #runGroup(group: Deliveries, callNumber: number): Promise<unknown> {
     const now = group[0]?.held.queue.clock.now() ?? 0
     for (const { root } of this.caller.deliveries) root.lease.keepAlive(now)
@@ -200,19 +221,28 @@ export class BatchSearch {
   }
 }
 
-/** The unsettled members that a `BatchError` names. Compares claims, because a function with a time limit gets deliveries of its own. */
+/**
+ * Returns the unsettled members that a `BatchError` names. It compares claims, because a function with a timeout gets
+ * copies of the deliveries.
+ */
 function blamedBy({ thrown, unsettled }: FailedCall): Deliveries {
   if (!isBatchError(thrown)) return []
   const claims = new Set(((thrown.failed ?? unsettled) as Deliveries).map(({ held }) => held))
   return unsettled.filter(({ held }) => claims.has(held))
 }
 
-/** The stop, the cancel or the lost lease of one member can end the call. That is not the fault of the other members. */
+/**
+ * Whether the call may have failed only because one member was aborted by a shutdown, a cancel or a lost lease. The
+ * other members are not at fault then.
+ */
 function wasInterrupted({ unsettled, others }: FailedCall): boolean {
   return unsettled.length > 0 && others.some(mayHaveEndedCall)
 }
 
-/** A stop may also close the clients of the call. Any other abort reaches the call only through its signal. */
+/**
+ * Whether this member's abort may have ended the call. A shutdown always may, because it can also close the clients
+ * that the call uses. Any other abort reaches the call only through its signal.
+ */
 function mayHaveEndedCall({ held: { abortReason, handlers } }: AnyDelivery): boolean {
   return abortReason instanceof CancelledError || (abortReason !== undefined && handlers.hasSignal)
 }

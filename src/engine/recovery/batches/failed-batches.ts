@@ -1,10 +1,11 @@
 /**
- * What one step remembers of its failed batches, so that a member that comes back does not start its search over.
+ * Remembers the members of one step's failed batches, so that the search for a bad member does not start over when the
+ * members are delivered again. `Work.run` asks it to `divide` each batch before the first call.
  *
- * - Once a member has failed alone, retries get calls apart from new members. Otherwise a bad member would spoil a new batch at each
- *   of its attempts.
- * - Members that went back in the middle of a search, as after a `RetryAfter`, run in groups of half the size. Otherwise a search under
- *   a tight quota would never end.
+ * - Once a member has failed on its own, retries are called separately from new members. Otherwise a bad member would
+ *   fail a new batch at each of its attempts.
+ * - Members that were released in the middle of a search, for example after a `RetryAfter`, run in groups of half the
+ *   size. Otherwise a search under a tight quota would never end.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import { without } from '../../async/without.ts'
@@ -20,7 +21,10 @@ export class FailedBatches {
     this.#keepsRetriesApart = true
   }
 
-  /** With `retryInPlace`, the first failure may be transient, so the batch runs whole once more. */
+  /**
+   * Records a failed group, so that its members next run in groups of half its size. With `retryInPlace`, the first
+   * failure may be transient, so the batch first runs whole once more.
+   */
   add(members: Deliveries): void {
     const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
     const maxSize = staysWhole ? members.length : Math.ceil(members.length / 2)
@@ -42,7 +46,7 @@ export class FailedBatches {
   /** Returns the groups in which a batch must run, or `undefined` if it runs whole. */
   divide(members: Deliveries): AnyDelivery[][] | undefined {
     const retries = this.#keepsRetriesApart ? members.filter(({ held }) => held.claim.attempt > 1) : []
-    // A stop lets only one call begin.
+    // Do not separate the retries during a shutdown, which lets only one call begin.
     const isMixed = retries.length > 0 && retries.length < members.length && !members.some(isStopping)
     if (isMixed) return [retries, without(members, retries)].flatMap((each) => this.groupsOf(each))
     return this.hasAny(members) ? this.groupsOf(members) : undefined

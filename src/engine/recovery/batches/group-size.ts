@@ -1,16 +1,19 @@
 /**
- * Says how many members of a failed call run together next: a quarter of them, but no more than usually lie between two bad members.
- * A larger group would most likely fail too. Of 1,000 rows, one bad row costs about 20 calls, ten cost 130, and all cost 1,005.
+ * Chooses the size of the next group while `BatchSearch` looks for the bad members of a failed batch. A group is a
+ * quarter of the failed call, but no larger than the usual distance between two bad members, because a larger group
+ * would probably fail too.
+ *
+ * In a batch of 1,000 rows, one bad row costs about 20 calls, ten bad rows cost 130, and 1,000 bad rows cost 1,005.
  */
 
-/** How often a failed batch is divided at most. So a good member runs six times at most. */
+/** A failed batch is subdivided at most this many times, so a good member is in at most six calls. */
 const MAX_ROUNDS = 5
 
-/** Only the latest bad members count, so that the groups soon grow again after a burst. */
+/** Only this many recent bad members are considered, so that the groups grow again soon after a burst of failures. */
 const LATEST = 4
 
 export class GroupSize {
-  /** Four, unless the batch has more than 1,024 members. */
+  /** Into how many groups a failed call is divided: four, or more if the batch has over 1,024 members. */
   readonly #parts: number
   /** How many members have succeeded before each of the latest bad members, and after the last. */
   #runs = [0]
@@ -21,7 +24,7 @@ export class GroupSize {
     this.#parts = parts
   }
 
-  /** The size of the next group, after a call with so many members has failed. */
+  /** Returns the size of the next group, after a call with `failed` members has failed. */
   after(failed: number): number {
     const bad = this.#runs.length - 1
     const good = this.#runs.reduce((sum, run) => sum + run)

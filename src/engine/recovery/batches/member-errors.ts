@@ -1,7 +1,10 @@
 import { isMap } from 'node:util/types'
 import type { AnyDelivery } from '../../delivery/delivery.ts'
 
-/** Thrown by a call that has returned an error for each of these members. The other members have their results. */
+/**
+ * The errors of individual members of a batch. A stage throws this map if its function has returned errors for some
+ * members and results for the others. `BatchSearch` then fails only the members in the map.
+ */
 export class MemberErrors extends Map<AnyDelivery, unknown> {}
 
 export function isMemberErrors(thrown: unknown): thrown is MemberErrors {

@@ -1,6 +1,7 @@
 /**
- * The cooldowns of one consumer. After a `RetryAfter`, the store holds back the messages of the key, or of the queue. It cannot
- * hold back those that are claimed already, or on their way.
+ * Applies a cooldown to the messages that one consumer has already claimed. After a `RetryAfter`, the store stops
+ * granting the messages of that key or queue. But it cannot hold back messages that are already claimed, or are in a
+ * reply in flight, so this class tracks those. `ConsumerCooldowns` owns it.
  */
 import { hasKeyQueues } from '../../../contract/settings/settings-checks.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -8,14 +9,17 @@ import type { StoreClaim } from '../../claim/store-claim.ts'
 
 /** The claims of one key, or of the whole queue, and their cooldown. */
 class Group {
-  /** With their numbers, in the order of arrival. */
+  /** Each claim with its sequence number, in the order of arrival. */
   readonly claims = new Map<StoreClaim, number>()
   /** The releases with a cooldown that the store has not confirmed. */
   readonly unconfirmed = new Set<StoreClaim>()
-  /** The store knew of the cooldown when it granted the claims with higher numbers. */
+  /**
+   * The cooldown applies to the claims up to this sequence number. The store granted later claims when it already knew
+   * of the cooldown.
+   */
   lastNumber = 0
   until = Number.NEGATIVE_INFINITY
-  /** How many calls come before the one that has met the limit. */
+  /** How many calls the refused message had passed. This identifies the step that got the `RetryAfter`. */
   callsBefore = 0
 
   covers(held: StoreClaim, now: number): boolean {
@@ -25,9 +29,13 @@ class Group {
 
 export class ClaimGroups {
   readonly claims: Iterable<StoreClaim>
-  /** A store that cannot cool down delays only the message itself. The last such delay ends at this time. */
+  /**
+   * When the last delay of a single refused message ends. A store without cooldowns can delay only the message itself.
+   */
   delayedUntil = Number.NEGATIVE_INFINITY
-  /** By key. They exist only around cooldowns, so that other consumers pay for no look-up. */
+  /**
+   * The groups by key. They exist only during a cooldown, so that a consumer without cooldowns pays nothing for them.
+   */
   #groups: Map<string | undefined, Group> | undefined
   #lastEnd = Number.NEGATIVE_INFINITY
   #count = 0
@@ -36,7 +44,7 @@ export class ClaimGroups {
     this.claims = claims
   }
 
-  /** Returns the claims for which the cooldown holds, in the order of their arrival. */
+  /** Starts a cooldown because of `cause`. Returns the claims to which it applies, in the order of their arrival. */
   begin(cause: StoreClaim, ms: number): Iterable<StoreClaim> {
     if (!this.#groups) {
       this.#groups = new Map()
@@ -57,7 +65,10 @@ export class ClaimGroups {
     this.delayedUntil = Math.max(this.delayedUntil, queue.clock.now() + ms)
   }
 
-  /** A message that has passed the limited step goes on. Otherwise each call that the limit allows could be work in vain. */
+  /**
+   * Whether a cooldown blocks this message. A message that has already passed the rate-limited step continues.
+   * Otherwise each call that the service allows could be wasted.
+   */
   holdBack(held: StoreClaim, callsPassed: number = held.callsPassed): boolean {
     if (!this.#groups) return false
     return cooldownKeysOf(held).some((key) => {
@@ -66,12 +77,15 @@ export class ClaimGroups {
     })
   }
 
-  /** It was claimed before the store knew of a cooldown that still lasts. */
+  /** Whether the message was claimed before the store knew of a cooldown that is still active. */
   isCooling(held: StoreClaim): boolean {
     return this.holdBack(held, 0)
   }
 
-  /** Call it at the grant, and again after the decoding, which gives the message of a broker its key. */
+  /**
+   * Registers a claim. Call it when the claim is granted, and again after decoding, because a broker's message gets its
+   * key only then.
+   */
   onArrived(held: StoreClaim): void {
     if (!this.#groups) return
     for (const key of cooldownKeysOf(held)) {
@@ -98,7 +112,7 @@ export function cooldownKeysOf({ claim: { key } }: HeldClaim): (string | undefin
   return key === undefined ? [key] : [undefined, key]
 }
 
-/** The key for which a `RetryAfter` of this message holds. `undefined`: it holds for the whole queue. */
+/** The key that a `RetryAfter` for this message cools down, or `undefined` if it cools down the whole queue. */
 export function cooldownKeyOf({ queue: { settings }, claim }: HeldClaim): string | undefined {
   return settings && hasKeyQueues(settings) ? claim.key : undefined
 }

@@ -1,10 +1,11 @@
 /**
- * All that one consumer does about `RetryAfter`. Its claims report here, and know none of the rules.
+ * The entry point for everything that one consumer does about `RetryAfter` cooldowns. Its claims report their events
+ * here, so that they need not know the rules. Each `Workload` has one instance, which delegates to these files:
  *
  *   claim-groups.ts   blocks the messages that were claimed before the store knew of the cooldown
- *   followers.ts      releases later messages too, where the pipeline keeps order
- *   lane-waits.ts     lets a stop end the waits that would outlast its drain
- *   resumes.ts        ends the cooldown of a `rateLimit` together with that of the queue
+ *   followers.ts      also releases later messages, if the pipeline must keep their order
+ *   lane-waits.ts     lets a shutdown end the waits that would outlast its `drainMs`
+ *   resumes.ts        ends the cooldown of a `rateLimit` when the queue's key is resumed
  */
 import type { Clock } from '../../../contract/runtime/clock.ts'
 import type { Command } from '../../claim/commands.ts'
@@ -55,7 +56,7 @@ export class ConsumerCooldowns {
     this.#nextArrival = undefined
   }
 
-  /** The command is not an ack, and is about to be sent. */
+  /** Call it just before a settlement other than an ack is sent. A release with `restMs` starts a cooldown. */
   onReturning(held: StoreClaim, command: Command): void {
     if (command.kind === 'requeue' && command.isWait) this.groups.onDelayed(held, command.delayMs)
     if (command.kind !== 'release' || command.restMs === undefined) return
@@ -72,7 +73,7 @@ export class ConsumerCooldowns {
     return (this.groups.holdBack(held) && !wouldRepeatParts(held)) || this.mustFollow(held)
   }
 
-  /** The claim must be released, even with a result. */
+  /** Whether the claim must be released to keep the order, even if its call has a result. See `followers.ts`. */
   mustFollow(held: StoreClaim): boolean {
     return this.followers.has(held)
   }

@@ -1,7 +1,8 @@
 /**
- * The cooldowns of one step, and the calls that wait for them. `rules.ts` decides who waits.
+ * Keeps the timers of one step's `RetryAfter` cooldowns, and the calls that wait for them. `StepCooldowns` uses it, and
+ * `rules.ts` decides which calls wait.
  *
- * Each cooldown has its own waits and its own timer, so its end costs nothing for the other keys.
+ * Each key's cooldown has its own timer and its own list of waiting calls, so its end costs nothing for the other keys.
  */
 import { Alarm, type Clock } from '../../../contract/runtime/clock.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -12,13 +13,16 @@ import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.ts'
 export class Cooldown {
   readonly clock: Clock
   end: number = Number.NEGATIVE_INFINITY
-  /** The end of the cooldown that a released message takes to its store. It is later if a shared limit keeps the rest of the wait. */
+  /**
+   * The end of the cooldown that the store is given if a message is released. It is later than `end` if a shared
+   * `rateLimit` enforces the rest of the wait.
+   */
   endInStore: number = Number.NEGATIVE_INFINITY
-  /** No message may be released for it. */
+  /** `true` if the waiting calls must stay in their lanes, so that no message is released because of this cooldown. */
   isFinal = false
-  /** The store has taken it over, with a released message. */
+  /** `true` once a message was released with this cooldown, so that the store enforces it too. */
   isStored = false
-  /** In the order in which they began. */
+  /** The waiting calls, in the order in which they began to wait. */
   readonly #waits = new Set<BlockedCall>()
   readonly #alarm: Alarm
 
@@ -31,7 +35,10 @@ export class Cooldown {
     return this.end - this.clock.now()
   }
 
-  /** Also true while its waits are due and its timer has not fired. A new call must not overtake them. */
+  /**
+   * Whether a new call must wait. It stays `true` after the end until the timer has woken the waiting calls, which a
+   * new call must not overtake.
+   */
   get isActive(): boolean {
     return this.#waits.size > 0 || this.leftMs > 0
   }
@@ -70,7 +77,7 @@ class BlockedCall {
     this.onWait = onWait
   }
 
-  /** Takes the place of the cooldowns so far. Keeps its position at those that stay. */
+  /** Replaces the set of cooldowns that this call waits for. The call keeps its position in those that remain. */
   waitFor(cooldowns: readonly Cooldown[]): void {
     const before = this.#cooldowns
     this.#cooldowns = new Set(cooldowns)
@@ -88,7 +95,10 @@ class BlockedCall {
     this.#review()
   }
 
-  /** The other members of a batch need not wait for the key of that claim. One review serves the claims that end together. */
+  /**
+   * Re-evaluates the wait when a claim has ended, because the other members of a batch need not wait for that claim's
+   * key. Claims that end together cause only one re-evaluation.
+   */
   async onClaimEnded(): Promise<void> {
     if (this.#willReview) return
     this.#willReview = true
@@ -133,7 +143,10 @@ export class CooldownWaits {
     return keys.flatMap((key) => this.#cooldowns.get(nameOf(held, key)) ?? []).filter(({ isActive }) => isActive)
   }
 
-  /** Resolves when no cooldown holds for the claims that are left. Calls `onWait` at once, and when it finds that the end has moved. */
+  /**
+   * Resolves when no cooldown applies to the claims that are still held. Calls `onWait` with the expected end, at once
+   * and whenever it finds that the end has moved.
+   */
   wait(claims: readonly HeldClaim[], onWait: (until: number) => void): Promise<void> {
     const wait = new BlockedCall(() => claims.flatMap((held) => this.of(held)), onWait)
     const listeners = claims.filter(({ isHeld }) => isHeld).map((held) => onceOver([held], () => wait.onClaimEnded()))
@@ -142,7 +155,10 @@ export class CooldownWaits {
     return wait.over.promise
   }
 
-  /** Forgets the cooldowns that have ended. It does so rarely enough that each use pays for one look. */
+  /**
+   * Deletes the cooldowns that have ended. It scans only once in as many uses as there are cooldowns, so the amortised
+   * cost is constant.
+   */
   #sweep(): void {
     if (++this.#usesSinceSweep < this.#cooldowns.size) return
     this.#usesSinceSweep = 0

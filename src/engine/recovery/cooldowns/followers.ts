@@ -1,9 +1,10 @@
 /**
- * Keeps the order of an `ordered` stage when a `RetryAfter` releases one of its messages. The later messages of the key, or of the
- * queue, *follow*: they are released too, even with a result. A follower whose call is in flight is released when that call ends.
+ * Keeps the order of an `ordered` stage when a `RetryAfter` releases one of its messages. The later messages of the
+ * same key, or of the queue, are its *followers*: they are released too, even if they already have a result. A follower
+ * whose call is in flight is released when that call ends.
  *
- * Until the store has all followers, the consumer claims only while their key cools down there. Otherwise a short cooldown would end
- * first, and the store would grant the messages around them.
+ * Until the store has confirmed the release of all followers, the consumer claims only while the store still blocks
+ * their key. Otherwise a short cooldown could end first, and the store would grant the other messages out of order.
  */
 import { isBroker } from '../../../contract/driver/features.ts'
 import { RecentMap } from '../../async/recent-map.ts'
@@ -15,17 +16,25 @@ import { type ClaimGroups, cooldownKeyOf, cooldownKeysOf, sharesCooldown } from 
 const ENDED = Number.NEGATIVE_INFINITY
 
 export class Followers {
-  /** The released messages and their followers, each with its cause, until the store has them. */
+  /**
+   * The refused messages and their followers whose release is not confirmed yet, each mapped to the refused message.
+   */
   readonly #returning = new Map<StoreClaim, StoreClaim>()
-  /** By the id of a message: the deliveries whose release has cost a follower its result. */
+  /** For each message id, the delivery counts at which its release has thrown away a follower's result. */
   readonly #wasteful = new RecentMap<string, Set<number>>()
-  /** The keys of those messages. `undefined` stands for a queue without keys. */
+  /** The keys whose releases have thrown away a follower's result. `undefined` stands for a queue without keys. */
   readonly #wastefulKeys = new RecentMap<string | undefined, true>()
-  /** A claim that is on its way may still bring later messages of these keys. Each has the time until which the store blocks only that key. */
+  /**
+   * The keys with a release in progress, for which a claim request in flight may still bring later messages. Each maps
+   * to the time until which the store blocks that key.
+   */
   readonly #keys = new Map<string | undefined, number>()
   #progress: PromiseWithResolvers<void> | undefined
 
-  /** `neighbours` are the claims that share the cooldown of `cause`, in the order of their arrival. */
+  /**
+   * Marks the messages after `cause` as followers, and releases those that can go now. `neighbours` are the claims that
+   * share the cooldown of `cause`, in the order of their arrival.
+   */
   follow(cause: StoreClaim, neighbours: Iterable<StoreClaim>, cooldownMs: number): void {
     if (!isInOrder(cause) || this.has(cause)) return
     const all = [...neighbours]
@@ -41,7 +50,7 @@ export class Followers {
     return this.#returning.size > 0 && this.#returning.has(held)
   }
 
-  /** How many releases of this message have cost a follower its result. */
+  /** How many releases of this message have thrown away a follower's result. */
   wastefulReleasesOf({ claim: { id } }: StoreClaim): number {
     return this.#wasteful.get(id)?.size ?? 0
   }
@@ -50,7 +59,7 @@ export class Followers {
     this.#wasteful.delete(id)
   }
 
-  /** Whether a release has cost a follower of this message's key its result. */
+  /** Whether a release has ever thrown away a follower's result for this message's key. */
   hasWasted(held: StoreClaim): boolean {
     return this.#wastefulKeys.has(cooldownKeyOf(held))
   }
@@ -59,12 +68,13 @@ export class Followers {
     if (this.#keys.size === 0) return
     for (const key of cooldownKeysOf(held).filter((key) => this.#keys.has(key))) {
       this.#returning.set(held, held)
-      // `resume()` has ended the cooldown, so each further claim would bring the same messages.
+      // The store granted this message despite the cooldown, so `resume()` was called. Stop claiming for now, or each
+      // claim would bring the same messages.
       if (!groups.isCooling(held)) this.#keys.set(key, ENDED)
     }
   }
 
-  /** Returns a promise if the next claim must wait. Call it again then. */
+  /** Returns a promise if the next claim request must wait. Call it again after that promise has fulfilled. */
   beforeClaim(): Promise<void> | undefined {
     if (this.#keys.size === 0) return undefined
     const causes = [...new Set(this.#returning.values())]
@@ -94,15 +104,19 @@ export class Followers {
   }
 }
 
-/** A step is about to work on the message `root`, or on its part `held`. */
+/**
+ * Records in `root.path` which stages the message passes. Call it before a step works on the message `root`, or on its
+ * part `held`.
+ */
 export function notePath(held: HeldClaim, root: StoreClaim, stage: StageOrder | undefined): void {
   if (held !== root && wouldRepeatParts(held)) root.path = 'parts'
   else if (stage && root.path !== 'parts' && root.path.at(-1) !== stage) root.path = [...root.path, stage]
 }
 
 /**
- * A function without options was refused for this message. If it has begun a later message of the key, its calls keep no order, like those
- * of an unordered stage. To release that later message would only waste its call.
+ * Call it when a function without lanes, such as a `filter`, gets a `RetryAfter`. If that function has already started
+ * on a later message of the key, the order is lost anyway. The message is then treated as unordered, because releasing
+ * the later message would only waste its call.
  */
 export function giveUpOrderIfOvertaken(root: StoreClaim): void {
   if (!isInOrder(root)) return
@@ -112,12 +126,12 @@ export function giveUpOrderIfOvertaken(root: StoreClaim): void {
     notePath(root, root, { order: 'unordered' })
 }
 
-/** The message has entered an ordered stage, and no later stage has given that order up. */
+/** Whether the message has entered an ordered stage, and no unordered stage since. */
 export function isInOrder({ path }: StoreClaim): boolean {
   return path !== 'parts' && path.findLast(({ order }) => order !== 'one-lane')?.order === 'ordered'
 }
 
-/** A later message of the key waits, and has not reached the stage of `cause`. */
+/** Whether a later message of the same key is waiting upstream of the stage that `cause` is in. */
 export function hasFollowerUpstream(cause: StoreClaim): boolean {
   const waitsUpstream = (other: StoreClaim): boolean =>
     other.isHeld && other.mayGoBack && other.path.length < cause.path.length && isOnSamePath(other, cause)
@@ -129,7 +143,10 @@ function laterOfKey(root: StoreClaim): StoreClaim[] {
   return claims.slice(claims.indexOf(root) + 1).filter((other) => sharesCooldown(other, root))
 }
 
-/** A message in another branch, in a handler or in the call of an unordered stage has no order with `cause`. */
+/**
+ * Whether `other` must keep its order with the given message. It need not if it is in another branch, in a handler, or
+ * in the call of an unordered stage.
+ */
 function isOnSamePath(other: StoreClaim, { path: stages }: StoreClaim): boolean {
   const { path, step } = other
   if (path === 'parts' || wouldRepeatParts(other) || path.some((stage, at) => stage !== stages[at])) return false

@@ -1,11 +1,13 @@
 /**
- * The messages and parts of one consumer that stay claimed while they wait for a service: in a lane, or in a `rateLimit`.
+ * Tracks the messages and parts of one consumer that stay claimed while they wait for a service, either in a lane or in
+ * a `rateLimit`. `wait.ts` registers them.
  *
- * A stop gives up the waits that would outlast its drain, instead of waiting for them in vain.
+ * When a shutdown begins, the waits that would outlast its `drainMs` are ended at once, because waiting for them would
+ * be pointless.
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
-/** How soon a drain notices a cooldown that another call or another worker has begun. */
+/** How often a shutdown rechecks the waits, because another call or another worker may have extended a cooldown. */
 const REVIEW_MS = 100
 
 export interface KnownWait {

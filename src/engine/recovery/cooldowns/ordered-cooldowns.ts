@@ -1,12 +1,13 @@
 /**
- * A `RetryAfter` in an ordered stage. Say the service refuses message 1, while 2 and 3 succeed. Both answers have a price. A release of 1
- * *wastes* the results of 2 and 3, because they must follow it (`followers.ts`). A wait in the lane blocks all other keys.
+ * The extra `RetryAfter` rules of an ordered stage. Say the service refuses message 1, while 2 and 3 succeed. Releasing
+ * 1 *wastes* the results of 2 and 3, because they must be released too (`followers.ts`). Keeping 1 in its lane
+ * (concurrency slot) instead blocks all other keys.
  *
- * The message is released, as in any step, but four rules join those of `rules.ts`:
+ * By default the message is released, as in any step. These four rules are added to those of `rules.ts`:
  *
- *   staysForGood          a key that has wasted results waits in its lane, unless that blocks a healthy key
- *   staysForLaterCall     the release is put off while a later call of the key runs
- *   leavesWithFollowers   the release happens when those calls have ended
+ *   staysForGood          a key that has wasted results waits in its lane, unless that would block a healthy key
+ *   staysForLaterCall     the release is postponed while a later call of the key is running
+ *   leavesWithFollowers   the release happens when those later calls have ended
  *   mustSpareQuota        a key that has wasted results runs fewer calls at once
  */
 
@@ -42,7 +43,7 @@ export class OrderedCooldowns extends StepCooldowns {
 
   override tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
     const stay = super.tryStay(deliveries, refusal, mayRepeat)
-    // A final wait wastes no result, so the key may use all lanes afterwards.
+    // A call that stays until the cooldown ends wastes no result, so its key may use all lanes afterwards.
     for (const { held } of deliveries) {
       if (stay?.isFinal) this.calls.forgetQuota(held)
       else this.calls.onCooldown(held, refusal.queueMs)
@@ -51,26 +52,35 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * A release has already wasted results of this key, and the next one probably would too. If the same holds for each key that the
-   * consumer has claimed, a wait blocks no healthy key. So the call waits out the whole cooldown in its lane.
+   * Whether the call waits out the whole cooldown in its lane. It does if a release has already wasted results of this
+   * key, so that the next release probably would too. The same must be true of every key that the consumer has claimed,
+   * so that the wait blocks no healthy key.
    */
   override staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
     const { followers, groups } = root.workload.cooldowns
     if (!isInOrder(root) || !followers.hasWasted(root) || groups.isCooling(root)) return false
-    // Another call of the key stays for good. A release would take that message along, and the results between them would overtake.
+    // Another call of the key is already waiting out the whole cooldown. Releasing this message would release that one
+    // too, and the results between them would get out of order.
     if (this.#hasFinalWait(root)) return true
     const blocksOthers = this.hasSeveralQueues || (cooldownKeyOf(root) !== undefined && queueMs > MAX_SHORT_WAIT_MS)
     return !blocksOthers && root.workload.claims.every((other) => followers.hasWasted(other))
   }
 
-  /** Message 1 waits for the call of 3, and meanwhile 3 is refused. Then 3 stays too, so that `leavesWithFollowers` decides for both. */
+  /**
+   * Whether the call waits in its lane for now, because a later call of its key is running, or another call is waiting.
+   * Say message 1 waits for the call of 3, and then 3 is refused. Then 3 stays too, so that `leavesWithFollowers`
+   * decides for both.
+   */
   override staysForLaterCall(member: AnyDelivery): boolean {
     if (!hasFollowers(member) || this.#hasFinalWait(member.held)) return false
     const hasWait = this.cooldowns.of(member.held).some(({ isStored, leftMs }) => !isStored && leftMs > 0)
     return hasWait || this.#awaitsLaterCall(member)
   }
 
-  /** Messages 1 and 3 both wait. If 3 left first, its cooldown would release 1 as well. So the first waiting call of a key decides for all. */
+  /**
+   * Whether a waiting message should now be released with its followers. Only the first waiting call of a key may
+   * decide that. If messages 1 and 3 both wait and 3 left first, its cooldown would release 1 as well.
+   */
   override leavesWithFollowers(delivery: AnyDelivery): boolean | undefined {
     if (!hasFollowers(delivery)) return undefined
     if (this.calls.hasEarlierWaiter(delivery.root)) return false
@@ -83,23 +93,25 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * Message 1 is refused while the slow call of 2 runs. After a release of 1, the consumer would claim nothing until that call has ended,
-   * not even for other branches, and the call would then run again. In its lane, 1 blocks no more than 2 does. So 1 stays, unless its key
-   * piles up upstream, where other keys need the room.
+   * Whether the message stays in its lane because a later call of its key is in flight. Say message 1 is refused while
+   * the slow call of 2 runs. After releasing 1, the consumer could claim nothing until that call ends, not even for
+   * other branches, and the call would then run again. In its lane, 1 blocks no more than 2 does. So 1 stays, unless
+   * its key is piling up upstream, where other keys need the capacity.
    */
   #awaitsLaterCall(member: AnyDelivery): boolean {
     if (!this.calls.hasLaterInFlight(member.root)) return false
     return !(servesOthers(member, this) && hasFollowerUpstream(member.root))
   }
 
-  /** Another call already waits in its lane for this claim's key, and will not leave. */
+  /** Whether another call of this claim's key is waiting out the whole cooldown in its lane. */
   #hasFinalWait(held: HeldClaim): boolean {
     return this.cooldowns.of(held).some(({ isFinal }) => isFinal)
   }
 
   /**
-   * Sixteen calls run together, and the service allows five. They arrive in any order, so it may refuse the first message, whose release
-   * wastes all five results. So a key that has wasted results runs only a share of its quota at once.
+   * Whether the call must wait so that its key runs only a fraction of its quota at once. This applies to keys that
+   * have wasted results. Say sixteen calls run together, and the service allows five. They arrive in any order, so the
+   * service may refuse the first message, whose release wastes all five results.
    */
   readonly #mustSpareQuota = (member: AnyDelivery): boolean => {
     const { held, root } = member
@@ -127,7 +139,10 @@ export class OrderedCooldowns extends StepCooldowns {
     }
   }
 
-  /** Waits out the cooldown. Asks again whether to leave when a call ends or begins to wait, and when a new message has found its place. */
+  /**
+   * Waits out the cooldown. Reconsiders a release whenever a call ends or begins to wait, and whenever a new message
+   * has arrived in the pipeline.
+   */
   async #waitAndWatch(deliveries: Deliveries): Promise<void> {
     const { root } = deliveries[0] as AnyDelivery
     const over = this.wait(deliveries).then(() => 'over')
@@ -147,15 +162,15 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 }
 
-/** The release of this message takes the later messages of its key along. */
+/** Whether releasing this message would also release the later messages of its key. */
 function hasFollowers({ held, root }: AnyDelivery): boolean {
   return !wouldRepeatParts(held) && isInOrder(root) && canCoolDown(root)
 }
 
 /**
- * A function without lanes stands between a `rateLimit` with `by` and `oneAtATime`, and is refused. If only the limit cooled down, the
- * released message would come back behind the later ones that wait in that limit. So the call waits in place, if later results wait for
- * that call. Otherwise its queue cools down too.
+ * Adjusts a `RetryAfter` of a function without lanes that sits between a `rateLimit` with `by` and a `oneAtATime`. If
+ * only the limit cooled down, the released message would come back behind the later messages that wait in that limit.
+ * So the call waits in place if later results are waiting for it. Otherwise its queue cools down too.
  */
 export function keepingOrder(refusal: RefusedCall, step: StepCooldowns): RefusedCall {
   if (!refusal.isForLimitOnly || step.stage?.order !== 'ordered') return refusal

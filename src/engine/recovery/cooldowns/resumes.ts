@@ -1,7 +1,9 @@
 /**
- * Lets `queue.resume({ key })` end the cooldown of a `rateLimit` too, if one `RetryAfter` has started both.
+ * Lets `queue.resume({ key })` also end the cooldown of a `rateLimit`, if one `RetryAfter` has started a cooldown in
+ * both the queue and the limit.
  *
- * A store sends no hint for a resume. So the consumer that has started the two cooldowns asks the store for as long as they last.
+ * The store sends no notification of a resume. So the consumer that started the two cooldowns polls the store for as
+ * long as they last.
  */
 
 import { lacksVerb } from '../../../contract/driver/whole-driver.ts'
@@ -21,7 +23,7 @@ export class Resumes {
   readonly #twins = new Map<string, Twin>()
   #timer: Timer | undefined
 
-  /** These limits cool down for the message's key, and its queue may follow. */
+  /** Records that these rate limits are cooling down for the message's key. The queue's own cooldown may follow. */
   expect(root: StoreClaim, all: readonly RateCharge[]): void {
     const { key } = root.claim
     const limits = all.filter((limit) => limit.key === key)
@@ -30,7 +32,9 @@ export class Resumes {
     this.#askLater(root)
   }
 
-  /** The message is about to be released with a cooldown. */
+  /**
+   * Call it just before the message is released with a cooldown. Records the cooldown's end once the store confirms it.
+   */
   onCooling(root: StoreClaim, ms: number): void {
     const { key } = root.claim
     if (key === undefined || !this.#twins.has(key)) return
@@ -59,7 +63,7 @@ export class Resumes {
     const stored = [...this.#twins].filter(([, { storedUntil }]) => storedUntil > now + ASK_EVERY_MS)
     const keys = stored.map(([key]) => key)
     const asking = keys.length > 0 && queue.request((driver) => driver.findPauses(keys), { boundMs: ASK_EVERY_MS })
-    // A store that cannot answer has its own warning.
+    // Ignore store errors here, because an unreachable store causes its own warning.
     const pauses = asking && (await asking.catch(() => undefined))
     for (const [index, [key, twin]] of stored.entries()) {
       if (!pauses || pauses.areKeysPaused[index] || this.#twins.get(key) !== twin) continue

@@ -1,6 +1,7 @@
 /**
- * The cooldowns of one stage, handler or filter. While one call waits in its lane, the step starts no other call for the same key or
- * queue. Other steps continue. `rules.ts` decides who waits.
+ * Applies the `RetryAfter` rules of `rules.ts` to one stage, handler or filter. While one call waits in its lane
+ * (concurrency slot), the step starts no other call for the same key or queue. Other steps continue. Each `Step` has
+ * one instance.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -14,14 +15,14 @@ import { tryCut, waitInLane } from './wait.ts'
 
 export class StepCooldowns {
   readonly stage: StageOrder | undefined
-  /** Even a message without finished work may wait in its lane. */
+  /** `true` if even a message without finished work may wait in its lane, so that its call is repeated in place. */
   readonly expectsRepeats: boolean = false
   protected readonly cooldowns = new CooldownWaits()
   readonly #waits = new WeakMap<HeldClaim, { readonly count: number; readonly firstAt: number }>()
   #firstQueue: HeldClaim['queue'] | undefined
   #hasSeveralQueues = false
 
-  /** A handler has no `stage`. */
+  /** `stage` describes how a stage orders its results. It is `undefined` for a handler. */
   constructor(stage: StageOrder | undefined) {
     this.stage = stage
   }
@@ -43,7 +44,10 @@ export class StepCooldowns {
     return { count, sinceMs: now - firstAt }
   }
 
-  /** Returns the reason if the deliveries wait out the refusal in their lane. The caller then repeats the call, after `waitFor`. */
+  /**
+   * Starts a cooldown and returns its terms if the deliveries should wait in their lane. The caller then repeats the
+   * call after `waitFor`. Returns `undefined` if they should be released.
+   */
   tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
     const stay = reasonToStay(deliveries, refusal, this)
     if (!stay || !mayRepeat()) return undefined
@@ -92,8 +96,9 @@ export class StepCooldowns {
   }
 
   /**
-   * Row 1 is refused while the call of row 2 still runs, so their file must stay. If row 2 is refused too, a release loses nothing. So each
-   * part asks again when it begins to wait.
+   * Releases a waiting delivery if that loses no work. It is checked again whenever a part begins to wait. Say row 1 is
+   * refused while the call of row 2 still runs, so their file must stay. If row 2 is then refused too, a release loses
+   * nothing.
    */
   protected leaveIfNothingIsLost(delivery: AnyDelivery): void {
     const { held, root } = delivery
@@ -111,7 +116,10 @@ export class StepCooldowns {
     return this.stage?.order === 'ordered'
   }
 
-  /** The store knew of the cooldown, and has granted this message all the same. So someone has called `resume()`: end the wait here too. */
+  /**
+   * Ends a local cooldown if the store has granted this message although it knew of that cooldown. That means someone
+   * has called `resume()`.
+   */
   #endIfResumed({ held, root }: AnyDelivery): void {
     for (const cooldown of this.cooldowns.of(held))
       if (cooldown.isStored && !root.workload.cooldowns.groups.isCooling(root)) cooldown.endNow()

@@ -1,25 +1,35 @@
 /**
- * The refusals of one step that no success has followed. One `RetryAfter` cannot show that a credit has run out, or that a quota holds
- * for all keys.
+ * Tracks the streaks of `RetryAfter` errors in one step: the refusals since the last success. A single refusal cannot
+ * show that an account has run out of credit, or that a quota applies to all keys, but a streak can. `refusal.ts` uses
+ * streaks to lengthen guessed waits, to pause shared limits, and to warn.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 import { cooldownKeyOf } from './claim-groups.ts'
 
-/** A guessed wait is this share of the waits so far. So the work continues soon after a short refusal has ended. */
+/**
+ * If the service names no wait, the guessed wait is this fraction of the waits so far. So work resumes soon after a
+ * short refusal.
+ */
 const GROWTH = 0.1
 const MAX_GUESS_MS = 60_000
-/** A streak warns after this time, if it has had several waits. It also ends after this time without a refusal. */
+/**
+ * A streak causes a warning after this long, if it has had `LASTING_WAITS` waits. It also expires after this long
+ * without a refusal.
+ */
 export const LASTING_MS = 600_000
 const LASTING_WAITS = 10
-/** This many keys in a row close a shared limit. That time grows slowly, because healthy keys may wait behind dozens without credit. */
+/**
+ * When this many keys in a row are refused, a shared rate limit pauses. The pause grows only slowly with each key,
+ * because healthy keys may be waiting behind dozens of keys without credit.
+ */
 const SEVERAL_KEYS = 3
 const CLOSED_MS_PER_KEY = 100
 const MAX_CLOSED_MS = 30_000
 
 interface Streak {
   waits: number
-  /** The waits of calls that were refused together count once. */
+  /** The total wait of the streak. Overlapping waits of concurrent calls count only once. */
   waitedMs: number
   until: number
 }
@@ -30,8 +40,9 @@ export class Streaks {
   #keysInARow = 0
 
   /**
-   * Returns the wait, which grows if the service has named none, and how long a limit of all keys should close. Only a key's first refusal
-   * closes that limit. Otherwise a few tenants without credit would keep it closed for all.
+   * Records a refusal. Returns the wait (`ms`), which grows if the service has named none, and how long a limit for all
+   * keys should pause (`closedMs`). Only a key's first refusal pauses that limit. Otherwise a few tenants without
+   * credit would keep it paused for everyone.
    */
   onRefused(member: AnyDelivery, askedMs: number, isGuess: boolean): { ms: number; closedMs: number } {
     const { queue, reporter } = member.held
@@ -64,8 +75,9 @@ export class Streaks {
 }
 
 /**
- * Estimates how long one message has been refused, by any worker. A worker that always loses the race for a small quota sees no success,
- * but it keeps getting new messages. Its wait must not grow, because that wait stops the other workers too.
+ * Estimates for how long this message has been refused, by any worker. That estimate caps a guessed wait. A worker that
+ * always loses the race for a small quota sees no success, but keeps getting new messages. Its wait must not grow,
+ * because that wait pauses the other workers too.
  */
 function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: number, now: number): number {
   return LASTING_WAITS * firstWaitMs * (1 + GROWTH) ** (claim.deliveryCount - LASTING_WAITS) + now - sentAt

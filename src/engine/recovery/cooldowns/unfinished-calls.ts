@@ -1,6 +1,7 @@
 /**
- * The calls of one ordered stage that have no result yet, in the order of the stage. It also learns the quota of each key that the
- * service has refused. A release wastes the results of the later calls, so the rules ask for both.
+ * Tracks the calls of one ordered stage that have no result yet, in their order. It also estimates the service's quota
+ * for each key that has got a `RetryAfter`. `OrderedCooldowns` needs both to avoid releases, which waste the results of
+ * later calls.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
@@ -9,20 +10,25 @@ import { cooldownKeyOf, sharesCooldown } from './claim-groups.ts'
 
 /** How many calls of a key have got a result. */
 interface LearnedQuota {
-  /** Between the starts of its last two cooldowns. */
+  /** The number of results between the starts of the key's last two cooldowns. */
   readonly last: number
-  /** Since the start of the last one. */
+  /** The number of results since the start of the last cooldown. */
   current: number
   readonly coolsUntil: number
 }
 
 export class UnfinishedCalls {
-  /** Includes the calls that wait to begin, or to run again. */
+  /** The unfinished calls, including those that wait to start or to run again. */
   readonly #open = new Set<Deliveries>()
-  /** The claims that wait in a function without lanes are not parked, so they cannot tell that themselves. */
+  /**
+   * The claims that wait for a cooldown. A claim in a function without lanes does not record that itself in
+   * `isWaiting`.
+   */
   readonly #waiting = new Set<HeldClaim>()
   readonly #quotas = new RecentMap<string, LearnedQuota>()
-  /** The ids of refused messages, until the service refuses one of them again. */
+  /**
+   * The ids of the messages that were refused once. It becomes `undefined` when some message is refused a second time.
+   */
   #refusedOnce: RecentMap<string, true> | undefined = new RecentMap()
   #nextChange: PromiseWithResolvers<void> | undefined
 
@@ -30,7 +36,7 @@ export class UnfinishedCalls {
     this.#open.add(call)
   }
 
-  /** The call has its first result, or its deliveries have ended. */
+  /** Removes a call because it has produced its first result, or its deliveries have ended. */
   delete(call: Deliveries, hasResult: boolean): void {
     if (!this.#open.delete(call)) return
     const quota = hasResult && call[0] && this.#find(call[0].held)
@@ -56,7 +62,7 @@ export class UnfinishedCalls {
     return this.#nextChange.promise
   }
 
-  /** A call of this claim's key comes after its own, and is in flight. */
+  /** Whether a later call of the same key is in flight. */
   hasLaterInFlight(held: HeldClaim): boolean {
     const isInFlight = ({ held: other }: AnyDelivery): boolean =>
       other.isHeld && !this.#isWaiting(other) && sharesCooldown(other, held)
@@ -68,7 +74,7 @@ export class UnfinishedCalls {
     return false
   }
 
-  /** A claim of the same key comes before this one, and waits for its call. */
+  /** Whether an earlier claim of the same key is waiting to make its call. */
   hasEarlierWaiter(held: HeldClaim): boolean {
     for (const call of this.#open) {
       for (const { held: other } of call) {
@@ -90,8 +96,9 @@ export class UnfinishedCalls {
   }
 
   /**
-   * How many calls the service seems to allow between two cooldowns of this claim's key. Infinite before the second cooldown, and while no
-   * message was refused twice. The service may then be preparing single messages, and fewer calls at once would only add up their waits.
+   * Estimates how many calls the service allows between two cooldowns of this claim's key. It is infinite before the
+   * second cooldown, and until some message is refused twice. Until then, the service may just need time to prepare
+   * each message, and running fewer calls at once would only add up those waits.
    */
   quotaOf(held: HeldClaim): number {
     const quota = this.#find(held)

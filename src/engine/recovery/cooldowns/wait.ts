@@ -1,17 +1,20 @@
 /**
- * The one kind of wait for a service. Whatever a call waits for, its lane parks the deliveries, and tells a stop and other processes.
+ * Lets a call wait in its lane (concurrency slot) for a cooldown, a rate limit or an outage. All these waits go through
+ * `waitInLane`, so that a shutdown can end them, and other processes can see them.
  */
 
 import { PartClaim } from '../../claim/part-claim.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 
-/** Says when the wait ends, at the earliest. Call it again if that instant moves. */
+/** Reports the earliest time at which the wait can end. Call it again if that time changes. */
 export type Announce = (until: () => number) => void
 
 /**
- * Fulfils when `wait` does. The deliveries are parked meanwhile, so a stop, a cancel or the failure of another part releases them.
- * `wait` must end then. With `keepsOrder`, no later part overtakes one that a stop gives up. Without `isLogged`, the
- * caller tells other processes itself.
+ * Runs `wait`, and marks the deliveries as waiting meanwhile. A shutdown, a cancel or the failure of another part may
+ * release them then, in which case `wait` must end.
+ *
+ * With `keepsOrder`, no later part overtakes a part that a shutdown releases. With `isLogged: false`, the caller
+ * reports the wait to other processes itself.
  */
 export async function waitInLane(
   deliveries: Deliveries,
@@ -30,7 +33,10 @@ export async function waitInLane(
   for (const { held } of unseen) held.endWait()
 }
 
-/** Also for deliveries that wait in an operator. Call `forgetWait` when they go on, or have ended. */
+/**
+ * Registers a wait, so that a shutdown can release the deliveries if the wait would outlast `drainMs`. Operators use it
+ * for their buffers too. Call `forgetWait` when the deliveries continue or end.
+ */
 export function tellStop(deliveries: Deliveries, until: () => number, keepsOrder = false): void {
   for (const delivery of deliveries) {
     const { held, root } = delivery
@@ -43,7 +49,10 @@ export function forgetWait(deliveries: Deliveries): void {
   for (const { held, root } of deliveries) root.workload.cooldowns.laneWaits.delete(held)
 }
 
-/** Leaves a part of a resumable split to the next delivery, whose queue cools down `until` then. Returns false for other deliveries. */
+/**
+ * Leaves a part of a resumable split for the message's next delivery, and lets the queue cool down until `until`.
+ * Returns `false` for any other delivery.
+ */
 export function tryCut({ held, root }: AnyDelivery, until: number | undefined, keepsOrder: boolean): boolean {
   if (!(held instanceof PartClaim) || held.parent !== root || !root.isResumable) return false
   if (held.isHeld) held.cut({ until, keepsOrder })

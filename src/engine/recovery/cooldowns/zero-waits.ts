@@ -1,19 +1,23 @@
 /**
- * Backs off from a service that keeps answering `Retry-After: 0`. Otherwise a worker would call it as fast as it can refuse.
+ * Computes a backoff for a service that keeps answering `Retry-After: 0`, for `rules.ts`. Without it, a worker would
+ * call that service in a tight loop.
  */
 import type { Claim } from '../../../contract/driver/driver.ts'
 
 export const MIN_WAIT_MS = 10
 const MAX_WAIT_MS = 1_000
-/** So often a message comes again at once, as the service has asked. */
+/** A message is redelivered without a delay this many times, as the service has asked, before the backoff starts. */
 const FREE_RETURNS = 10
 
-/** The wait that takes the place of 0, after so many earlier refusals. */
+/** Returns the wait to use instead of 0, after this many earlier refusals. */
 export function zeroWaitMs(refusals: number): number {
   return refusals < 0 ? 0 : Math.min(MAX_WAIT_MS, Math.ceil(MIN_WAIT_MS * 1.5 ** refusals))
 }
 
-/** How many of the earlier deliveries of a message count as refusals. Negative during its free returns. */
+/**
+ * Estimates a message's earlier refusals from its deliveries that counted no attempt, minus `FREE_RETURNS`. It is
+ * negative while the backoff has not started.
+ */
 export function refusalsOf({ deliveryCount, attempt }: Claim): number {
   return deliveryCount - attempt - FREE_RETURNS
 }

@@ -1,8 +1,10 @@
 /**
- * Says which step waits, since when and for what: to the process by a warning, to the report, and to other processes by the message's log.
+ * Reports that a step is waiting out an outage, since when, and because of which error. It warns in the process,
+ * updates the sink's report, and writes to the message's log, where other processes can see it. Each `StepOutages` has
+ * one `Announcer`.
  *
- * A log keeps few lines. So the more often a message returns, the more rarely it gets a line. A claim that waits in a lane gets one line
- * at the start of its wait, and another at the end.
+ * A message's log keeps only a few lines. So the more often a message comes back, the less often it gets a line. A
+ * claim that waits in its lane gets one line at the start of its wait, and another at the end.
  */
 
 import { RecentMap } from '../../async/recent-map.ts'
@@ -20,16 +22,16 @@ import { returnsOf } from './overdue.ts'
 import { type Service, STREAK } from './service.ts'
 import { MAX_PROBE_WAIT_MS } from './waits.ts'
 
-/** A shorter failure is no news. */
+/** A failure that has lasted less than this is not reported, unless the service already counts as down. */
 const QUIET_MS = 3_000
 
 export class Announcer {
   readonly step: CallingStep
-  /** Stands for all services of the step. */
+  /** The combined state of all services that the step calls. */
   readonly worker: Service
-  /** By id: the attempt and the error for which the log has a line. */
+  /** For each message id, the attempt and the error that were last written to its log. */
   readonly #logged = new RecentMap<string, string>()
-  /** The claims that have got a line, each with its parts that wait. */
+  /** The claims whose wait was logged, each with its waiting parts. */
   readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
   readonly #named = new RecentMap<string, true>()
   readonly #warnedAt: Record<Extent, number> = { partial: Number.NEGATIVE_INFINITY, total: Number.NEGATIVE_INFINITY }
@@ -73,7 +75,10 @@ export class Announcer {
     this.#waiting.get(root)?.add(held)
   }
 
-  /** While all calls hang, the next ones would look like stuck handlers until their timeout. */
+  /**
+   * Logs the ongoing outage on a new message before its call. If all calls hang, that call would otherwise look like a
+   * stuck handler until its timeout.
+   */
   onCall(delivery: AnyDelivery): void {
     const { worker } = this
     const isCurrent = worker.isDown && delivery.held.queue.clock.now() - worker.failedAt < MAX_PROBE_WAIT_MS
@@ -99,8 +104,9 @@ export class Announcer {
   }
 
   /**
-   * A step warns once a minute at most for each extent, so that one key hides no outage of all keys. A subject is a message, or a key
-   * with its error. One that was named lets others go first, so that each gets its turn.
+   * Returns whether to warn now. A step warns at most once a minute about partial outages, and once about total ones,
+   * so that one key cannot hide an outage of all keys. A message or key that a warning has already named waits longer,
+   * so that others get named too.
    */
   #takeWarning({ id, key, held }: AnyDelivery, error: string, extent: Extent): boolean {
     const now = held.queue.clock.now()
@@ -121,7 +127,10 @@ export class Announcer {
   }
 }
 
-/** Each worker would otherwise add a line, and push the lines of user code out. */
+/**
+ * Whether to write a log line for this delivery. After the first few returns, only powers of two get one. Otherwise
+ * each worker would add a line, and push out the lines of user code.
+ */
 function isLineDue(root: StoreClaim): boolean {
   return !root.claim.outage || returnsOf(root) < STREAK || Number.isInteger(Math.log2(returnsOf(root)))
 }

@@ -1,4 +1,7 @@
-/** Notes when each call begins. A success is evidence only against a failure that came before its start. */
+/**
+ * Records when, and in which order, calls begin. `outlastOutages` needs that because a successful call proves that a
+ * service is up only if it began after the failure.
+ */
 
 import type { CallStart } from '../../claim/held-claim.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
@@ -13,7 +16,10 @@ export function noteCallStart(members: Deliveries): void {
   }
 }
 
-/** A `for await` loop has no step that notes its calls, so there the claim stands in. */
+/**
+ * Returns when the delivery's latest call began. The body of a `for await` loop is not recorded, so the time of the
+ * claim is used there.
+ */
 export function callStartOf({ held, root }: AnyDelivery): CallStart {
   return held.callStart ?? { at: root.sentAt, order: root.claim.fence }
 }

@@ -1,17 +1,25 @@
 /**
- * The failures of one message or part in one step. They tell a bad payload from an outage, if the error fits both.
+ * Records the failures of one message or part in one step. For an ambiguous error, such as a timeout, `StepOutages`
+ * uses this history to distinguish a bad payload from an outage: a payload is blamed if it keeps failing while other
+ * messages succeed.
  */
 import { type Service, STREAK } from './service.ts'
 
-/** If half of all calls fail, one good message in a million fails this often. */
+/**
+ * A message is blamed after this many failures with successes of other messages in between. If half of all calls fail
+ * at random, only one good message in a million fails that often.
+ */
 const MAX_LONE_FAILURES = 20
 
 type Counts = Service['counts']
 
 interface Circumstances {
-  /** A streak of newer calls has succeeded before the first failure. See `overtakers.ts`. */
+  /** `true` if several newer calls had already succeeded before the first failure. See `overtakers.ts`. */
   readonly wasOvertaken?: boolean
-  /** The source has `until`. No newer message may come, so a bad last message would keep the script alive. */
+  /**
+   * `true` if the source has `until`. No newer message may arrive then, so a bad last message would keep the script
+   * running.
+   */
   readonly isInScript?: boolean
 }
 
@@ -23,12 +31,17 @@ export class FailureHistory {
   effects = 0
   #failures = 0
   #loneFailures = 0
-  /** Other calls succeeded right after the message's first failure. That evidence lasts, because a lone file could give no more. */
+  /**
+   * `true` if several other calls succeeded right after the message's first failure. That evidence is kept, because a
+   * single file may never produce more.
+   */
   #stoodOut = false
-  /** The counts of its service when the evidence began, and at its last failure. */
+  /** The service's counts when the collection of evidence began, and at this message's last failure. */
   #first: Counts
   #last: Counts
-  /** Successes count against the message even if their service may have shut down since. */
+  /**
+   * `true` if successes count against the message even though the service may have shut down since those calls began.
+   */
   readonly #trustsOlderCalls: boolean
 
   constructor(since: number, { counts }: Service, { wasOvertaken = false, isInScript = false }: Circumstances = {}) {
@@ -38,7 +51,10 @@ export class FailureHistory {
     this.#first = { ...counts, successes: counts.successes - (wasOvertaken ? STREAK : 0) }
   }
 
-  /** Returns whether the evidence blames the message: it keeps failing while others succeed, and no other failure has healed. */
+  /**
+   * Records a failure, and returns whether the message itself is to blame: it keeps failing while others succeed, and
+   * no other failed message has recovered.
+   */
   onFailure(service: Service): boolean {
     const counts = { ...service.counts }
     const last = this.#last
@@ -47,14 +63,15 @@ export class FailureHistory {
     this.#last = counts
     this.#failures += 1
     this.#loneFailures = hasCollapsed ? 0 : this.#loneFailures + Number(this.failsAlone)
-    // The service has gone down, or another failed message has healed. So this message may be good too, and the evidence begins anew.
+    // The service has gone down, or another failed message has now succeeded. This message may be good too, so discard
+    // the evidence.
     if (hasCollapsed || counts.recoveries !== last.recoveries) {
       this.#first = counts
       this.#stoodOut = false
     }
     const hasStreak = counts.successes - this.#first.successes >= STREAK
     if (this.#failures === 2) this.#stoodOut = hasStreak
-    // Two failures beside successes may be bad luck. So the third failure is the first that can cost an attempt.
+    // Two failures among successes may be bad luck, so only the third failure can cost an attempt.
     if (this.#failures <= 2) return false
     if (!this.#trustsOlderCalls && !service.wasUpAfter(this.since)) return false
     return this.#stoodOut || (this.failsAlone && (hasStreak || this.#loneFailures >= MAX_LONE_FAILURES))

@@ -1,6 +1,9 @@
 /**
- * The option `maxMs`. A restart forgets since when a message fails, unless the store has marked that message. A wait in a lane,
- * an earlier release and some drivers leave no mark. The start then comes from the message's log, or else from its count of deliveries.
+ * Implements the option `maxMs` of `outlastOutages`: computes how much longer a message may wait for its service.
+ *
+ * A worker forgets at a restart since when a message has been failing, unless the store has recorded that with the
+ * message. There is no such record after a wait in a lane, from an earlier Millrace version, or on some drivers. The
+ * start is then read from the message's log, or else estimated from its delivery count.
  */
 import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.ts'
 import { PARKED_HEADER, wantsReport } from '../../../contract/reserved/names.ts'
@@ -11,14 +14,17 @@ import { FIRST_WAIT_MS, MAX_PROBE_WAIT_MS, spread } from './waits.ts'
 
 export class Overdue {
   readonly maxMs: number
-  /** The start of each message's outage, by its id and arrival. Infinite until the store has answered. */
+  /**
+   * The start of each message's outage according to its log, by queue, id and enqueue time. `Infinity` until the store
+   * has answered.
+   */
   readonly #loggedSince = new RecentMap<string, number>()
 
   constructor(maxMs = DEFAULT_MAX_OUTAGE_MS) {
     this.maxMs = maxMs
   }
 
-  /** Begins to read the log, so that the answer is there when the next call fails. */
+  /** Starts to read the message's log if necessary, so that the answer is ready when the next call fails. */
   prepare(root: StoreClaim): void {
     this.leftMsOf(root, Number.POSITIVE_INFINITY)
   }
@@ -29,7 +35,7 @@ export class Overdue {
     const now = queue.clock.now()
     const parkedSince = parkedSinceOf(root)
     if (parkedSince > 0) return this.maxMs - (now - parkedSince)
-    // Some brokers give no times.
+    // Some brokers give no enqueue time.
     const ageMs = Number.isNaN(claim.enqueuedAt) ? Number.POSITIVE_INFINITY : now - claim.enqueuedAt
     return this.maxMs - (ageMs < this.maxMs ? ageMs : Math.max(now - since, this.#unmarkedMsOf(root, now)))
   }
@@ -55,12 +61,15 @@ export class Overdue {
   }
 }
 
-/** A bounded map replaces an input that gives up its slot with a copy. A header of the copy keeps the start of the input's outage. */
+/**
+ * Returns when the outage of a workflow map's input began, or 0. A map with limited concurrency replaces an input that
+ * gives up its slot with a copy, and a header of that copy keeps the start.
+ */
 function parkedSinceOf({ claim, lease }: StoreClaim): number {
   return wantsReport(claim) && !claim.cursor && !lease.hasAdvanced ? Number(claim.headers?.[PARKED_HEADER] ?? 0) : 0
 }
 
-/** How often the message has gone back without costing an attempt, in any process. */
+/** How often the message has returned to its queue without using an attempt, in any process. */
 export function returnsOf({ claim }: StoreClaim): number {
   return claim.deliveryCount - claim.attempt
 }

@@ -1,6 +1,7 @@
 /**
- * Remembers the latest parts that have succeeded in each step, also while nothing fails. A row that hangs may fail only after all other
- * rows of its file are done, and no later success could then show that its service is up.
+ * Remembers the latest successful calls for parts in each step, even while nothing fails. `Outages` uses them as
+ * evidence that a failing part is itself at fault. A row that hangs may time out only after all other rows of its file
+ * are done, when no later success could show that the service is up.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import { PartClaim } from '../../claim/part-claim.ts'
@@ -22,7 +23,7 @@ export class Overtakers {
     else if (latest.callNumbers.push(held.call.number) > STREAK) latest.callNumbers.shift()
   }
 
-  /** Whether a streak of calls for its own message has begun after this call, and has succeeded. */
+  /** Whether `STREAK` calls for other parts of the same message began after this part's call, and have succeeded. */
   haveOvertaken(held: HeldClaim, step: object): boolean {
     const latest = this.#latest.get(step)
     if (!(held instanceof PartClaim) || latest?.id !== held.claim.id) return false

@@ -1,6 +1,9 @@
 /**
- * Rule 5: a thousand tenants are gone, and their probes would crowd out the healthy ones. So all probes together get a tenth of the lanes.
- * A worker counts only the waits that it has begun itself, so a fleet needs no shared state.
+ * Limits all probes (calls that test whether a failing service is back) to a tenth of a step's lanes, by spacing them
+ * out. Otherwise the probes for a thousand dead tenants would crowd out the healthy ones. This is rule 5 in
+ * `step-outages.ts`.
+ *
+ * A worker counts only the waits that it has started itself, so workers need no shared state.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { AnyDelivery } from '../../delivery/delivery.ts'
@@ -8,7 +11,10 @@ import { callStartOf } from './call-start.ts'
 import type { Service } from './service.ts'
 import { MAX_PROBE_WAIT_MS } from './waits.ts'
 
-/** A quick probe takes next to no lane, but still costs the store two writes. */
+/**
+ * The least time that is reserved for each probe. A quick probe hardly occupies a lane, but still costs the store two
+ * writes.
+ */
 const MIN_SLOT_MS = 250
 
 export class ProbeShare {
@@ -21,7 +27,10 @@ export class ProbeShare {
     this.lanes = lanes
   }
 
-  /** A probe waits one slot for each other probe. A young failure may be a blip, so it waits at most twice its age. */
+  /**
+   * Returns the wait before this probe: one interval for each other pending probe. A recent failure may be brief, so
+   * the wait is at most twice the time that it has lasted.
+   */
   waitMs(prober: Service | string, failingMs: number, failed: AnyDelivery): number {
     const now = failed.root.queue.clock.now()
     this.#prune(now)

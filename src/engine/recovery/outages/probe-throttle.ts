@@ -1,5 +1,6 @@
 /**
- * Rule 3: while nothing succeeds in a step, its consumer claims one message at a time. The backlog stays in the store, for workers that succeed.
+ * A throttle that makes a consumer claim one message at a time while all calls of a step fail. The backlog then stays
+ * in the store, available to workers whose calls succeed. This is rule 3 in `step-outages.ts`.
  */
 
 import type { Timer } from '../../../contract/runtime/clock.ts'
@@ -14,7 +15,10 @@ export class ProbeThrottle implements ClaimThrottle {
   readonly worker: Service
   /** The time from one claim to the next. */
   gapMs = 0
-  /** The latest claim has met the outage. One that a `filter` drops, or that is simply bad, delays no other. */
+  /**
+   * `true` if the latest claimed message has run into the outage. If it was dropped by a `filter`, or failed for
+   * another reason, the next claim is not delayed.
+   */
   hasMetOutage = false
   #claimedAt = Number.NEGATIVE_INFINITY
   #waiting: { readonly claimant: Claimant; readonly timer: Timer } | undefined
@@ -46,15 +50,21 @@ export class ProbeThrottle implements ClaimThrottle {
   readonly resume = (): void => this.#waiting?.claimant.resume()
 }
 
-/** Each claim uses a quota, but a message takes its room only once. */
+/**
+ * What an outage has used up. Every claim counts against a rate's quota, but each delayed message occupies the queue's
+ * capacity only once.
+ */
 export interface Waste {
   claims: number
   messages: number
 }
 
 /**
- * How many claims an outage may waste. Each counts towards a long quota, and `'dropOldest'` cannot drop a message that is delayed. With a
- * twentieth each, ten workers leave half of a limit. A run of 500s may only be a run of bad messages, so it gets half of a length.
+ * Returns how many claims and delayed messages an outage may waste before the worker claims only probes. Each claim
+ * counts against a long-term rate quota, and `'dropOldest'` cannot drop a delayed message.
+ *
+ * A worker may use a twentieth of each limit, so that ten workers leave half of it. A series of 500s may only be a
+ * series of bad messages, so it may use half of the queue's maximum length.
  */
 export function claimsToSpare({ root, passage }: AnyDelivery, { mayBeUp }: Service): Waste {
   const { limits, perKey, rate } = root.queue.settings ?? {}

@@ -1,5 +1,6 @@
 /**
- * One worker's record of a *service*. A service stands for the calls that one step makes for one key, or for one name of the option `by`.
+ * Records the health of one *service*, as one worker sees it, for `StepOutages`. A service stands for the calls that
+ * one step makes for one key, or for one name that the option `by` returns.
  *
  *     up ──a call fails──▶ failing ──five messages fail──▶ down
  *      ▲                      │                             │
@@ -11,20 +12,28 @@ export const STREAK = 5
 const LONG_AGO = Number.NEGATIVE_INFINITY
 
 export class Service {
-  /** The first failure since the last success, and how many messages have failed since then. */
+  /**
+   * The time of the first failure since the last success. `failures` counts the messages that have failed since then.
+   */
   failingSince: number | undefined
   failures = 0
   failedAt = LONG_AGO
-  /** The text of the latest error. The error itself may hold a response, and so a socket. */
+  /** The text of the latest error. The error object is not kept, because it may hold a response, and so a socket. */
   error = ''
-  /** The latest error may be the fault of a payload. */
+  /** `true` if a bad payload could have caused the latest error, so that the service may be up. */
   mayBeUp = true
-  /** Its failures have cost attempts, and those leave the store no record of the key. So a missing record shows no recovery. */
+  /**
+   * `true` if the failures have cost attempts, in which case the store keeps no outage record for the key. A missing
+   * record then does not mean that the service has recovered.
+   */
   lacksRecord = false
   probeAt = LONG_AGO
-  /** When the latest call began that has succeeded. */
+  /** When the latest successful call began. */
   provenAt = LONG_AGO
-  /** The evidence for `FailureHistory`: first calls that have succeeded, later ones that have, and how often the service went down. */
+  /**
+   * The evidence for `FailureHistory`: how many messages succeeded at once, how many succeeded after failing, and how
+   * often the service went down.
+   */
   readonly counts = { successes: 0, recoveries: 0, collapses: 0 }
   /** Wakes each lane that waits for this service. */
   readonly sleepers = new Set<() => void>()
@@ -52,7 +61,10 @@ export class Service {
     if (order > this.#newestCall.order) this.#newestCall = { order, hasSucceeded }
   }
 
-  /** Only the first failure of a message is new, or else one bad message would soon look like an outage. */
+  /**
+   * Records a failure. Only a message's first failure (`isNew`) is counted, or one bad message would soon look like an
+   * outage.
+   */
   onFailure(now: number, isNew: boolean): void {
     this.failingSince ??= now
     this.failedAt = now
@@ -69,7 +81,7 @@ export class Service {
     for (const wake of this.sleepers) wake()
   }
 
-  /** Replaces this worker's view of the outage, for example by that of the store. */
+  /** Overwrites this worker's view of the outage, for example with the store's record. */
   restart(failingSince: number | undefined, failures: number): void {
     this.failingSince = failingSince
     this.failures = failures

@@ -1,6 +1,9 @@
 /**
- * Rule 7: a source with `until: 'empty'` ends when no message is ready, and a delayed message is not ready. A cron job must end although a
- * tenant is gone, but a backfill must outlast a restart of its database. So the source waits longer, the more messages wait.
+ * Decides how long a source with `until: 'empty'` stays open during an outage. This is rule 7 in `step-outages.ts`.
+ *
+ * Such a source ends when no message is ready, and a message that is delayed by an outage is not ready. A cron job must
+ * end even if one tenant's service is gone, but a backfill must survive a restart of its database. So the more messages
+ * are waiting, the longer the source stays open.
  */
 import type { StoreClaim } from '../../claim/store-claim.ts'
 import type { Service } from './service.ts'
@@ -9,11 +12,14 @@ import { FIRST_WAIT_MS, GONE_AFTER_MS, MAX_PROBE_WAIT_MS, SEARCH_STEP_MS } from 
 const LARGE_BACKLOG = 500
 
 export class UntilEmpty {
-  /** The ids of the refused messages that wait with others of their key. */
+  /** The ids of the delayed messages whose key has more than one failure. */
   readonly #backlog = new Set<string>()
   #lastDueAt = Number.NEGATIVE_INFINITY
 
-  /** The backlog of a closed key stays ready, and keeps the source alive. So here a key closes at once, and opens after five minutes. */
+  /**
+   * Whether the store should close a failing key. A closed key's backlog stays ready, which keeps the source open. So
+   * here a key closes at once, and reopens after five minutes unless the backlog is large.
+   */
   closesKey(failingMs: number): boolean {
     return failingMs <= GONE_AFTER_MS || this.#backlog.size >= LARGE_BACKLOG
   }
@@ -31,14 +37,20 @@ export class UntilEmpty {
     this.#backlog.delete(claim.id)
   }
 
-  /** Keeps the source alive until the last delayed message is back, but not past `latestAt`. A requeue needs time to reach the store. */
+  /**
+   * Keeps the source open until the last delayed message is due, but not past `latestAt`. It adds a margin, because a
+   * requeue takes time to reach the store.
+   */
   awaitReturns({ workload }: StoreClaim, latestAt = Number.POSITIVE_INFINITY): void {
     const until = Math.min(latestAt, this.#lastDueAt + 2 * FIRST_WAIT_MS)
     workload.expectsReturnsUntil = Math.max(workload.expectsReturnsUntil, until)
   }
 }
 
-/** With eight lanes, the source waits 3 s for 20 refused messages without a key, 20 s for 40, and 12 minutes for 200. */
+/**
+ * How long the source stays open for failing messages without a key. With eight lanes, that is 3 s for 20 messages, 20
+ * s for 40, and 12 minutes for 200.
+ */
 function patienceMs(messages: number, lanes: number): number {
   const longestMs = Math.max(FIRST_WAIT_MS, MAX_PROBE_WAIT_MS / lanes)
   return messages * Math.min(longestMs, SEARCH_STEP_MS * (messages / lanes) ** 2)

@@ -1,4 +1,7 @@
-/** The curves that all waits of an outage follow. `step-outages.ts` says who waits by which curve. */
+/**
+ * The backoff formulas and constants of `outlastOutages`. `step-outages.ts` decides which formula applies to which
+ * message. A "probe" is a call that tests whether a failing service is back.
+ */
 
 /** The first wait, and the time that a probe gets before the next one may begin. */
 export const FIRST_WAIT_MS = 1_000
@@ -18,32 +21,50 @@ export const MAX_WAIT_MS = 3_600_000
  * @limit A message
  */
 export const GONE_AFTER_MS = 300_000
-/** Only a call can find a good message behind failing ones. A worker without any success claims one message in this time. */
+/**
+ * While all its calls fail, a worker claims at most one message in this time. It keeps claiming, because only a call
+ * can find a good message behind failing ones.
+ */
 export const SEARCH_STEP_MS = 20
-/** With each wait a fifth longer than the last, a message gets about 70 calls in a day. */
+/** Each wait is a fifth longer than the previous one, which gives a message about 70 calls in a day. */
 const GROWTH = 1.2
 
-/** The wait grows with the age of the failure: 1 s at first, 11 s after half a minute, and 30 s from four minutes on. */
+/**
+ * The time between two probes. It grows with the duration of the failure: 1 s at first, 11 s after half a minute, and
+ * 30 s from four minutes on.
+ */
 export function probeWaitMs(failingMs: number): number {
   return Math.min(MAX_PROBE_WAIT_MS, Math.max(FIRST_WAIT_MS, 2 * Math.sqrt(FIRST_WAIT_MS * failingMs)))
 }
 
-/** A probe's wait, give or take half of it. If the messages returned together, a healthy worker would find none in between. */
+/**
+ * The delay of a message that gets no call: the time between two probes, with 50 % jitter. If all messages returned
+ * together, a healthy worker would find none in between.
+ */
 export function heldBackMs(failingMs: number, random: number): number {
   return Math.min(MAX_PROBE_WAIT_MS, probeWaitMs(failingMs) * (0.5 + random))
 }
 
-/** A call that timed out may still have sent its mail. So the wait also grows with such calls: 5 s after 10, 32 s after 20, an hour after 46. */
+/**
+ * The backoff of a message. It also grows with the number of calls that may have had an effect, such as a timed-out
+ * call that still sent its mail: 5 s after 10 such calls, 32 s after 20, and an hour after 46.
+ */
 export function messageWaitMs(failingMs: number, costlyCalls: number): number {
   return Math.max(probeWaitMs(failingMs), Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * GROWTH ** (costlyCalls - 1)))
 }
 
-/** Each failure makes a good message less likely: 0.1 s after 5 failures, 2 s after 100, and never more than a probe waits. */
+/**
+ * The wait before the next message is tried. Each failure makes a good message less likely, so it grows: 0.1 s after 5
+ * failures, 2 s after 100, and at most `probeWaitMs`.
+ */
 export function searchWaitMs(failingMs: number, failures: number): number {
   return Math.min(probeWaitMs(failingMs), SEARCH_STEP_MS * failures)
 }
 
-/** Shortens a wait that would outlast the `ttlMs`, for one last call. A second is left, so that a worker gets the message before it expires. */
+/**
+ * Shortens a wait that would outlast the `ttlMs`, to allow one last call. It leaves a second for a worker to claim the
+ * message before it expires.
+ */
 export function fitToTtl(delayMs: number, ttlMsLeft: number): number {
   const longestMs = Math.ceil(ttlMsLeft - FIRST_WAIT_MS)
   return longestMs > 0 ? Math.min(delayMs, longestMs) : delayMs

@@ -1,18 +1,23 @@
-/** Tells a dead address that a message has chosen, such as the URL of a webhook, from that of a service which all messages need. */
+/**
+ * Checks whether an unreachable address comes from the message's payload, such as the URL of a webhook, instead of
+ * belonging to a service that all messages need. `outlastOutages` uses this to decide whether a row may be set aside
+ * for that error.
+ */
 import { errorsIn, type Fields, textsIn } from '../../observe/contents.ts'
 
 const ORIGIN = /\b[a-z]{2,12}:\/\/[^\s/?#,;"'<>]+/gi
-/** Without a dot, a host could be any word. */
+/** Matches a host name without a scheme. It needs a dot, or any word would match. */
 const BARE_HOST = /^[\w-]+\.[\w.:-]+$/
 const IP_ADDRESS = /^[\d.]+$|:/
-/** The words of Node and of curl. */
+/** Finds the host or port in the error texts of Node and curl. */
 const ADDRESS_IN_TEXT =
   /(?:getaddrinfo \w+|resolve host:) (?<hostname>[\w.-]+)|connect (?:E\w+ \S+:|to \S+ port )(?<port>\d+)/
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'https:': '443', 'ws:': '80', 'wss:': '443' }
 
 /**
- * Whether the payload names the unknown host or the unreachable port of this error. In doubt the answer is no, because a wrong yes can
- * cost a good message its attempts. With `mayGuess`, any URL with the port of the error counts. Throws if a getter of the error does.
+ * Whether the payload contains the unknown host or the unreachable port of this error. In doubt it returns `false`,
+ * because a wrong `true` can cost a good message its attempts. With `mayGuess`, any URL with the error's port counts.
+ * Throws if a getter of the error throws.
  */
 export function namesAddress(error: unknown, payload: unknown, mayGuess = false): boolean {
   const all = errorsIn(error, payload)
@@ -24,7 +29,10 @@ export function namesAddress(error: unknown, payload: unknown, mayGuess = false)
   return texts.flatMap(urlsIn).some((url) => errors.some((each) => fits(url, each)))
 }
 
-/** A wrapper may keep only the text of an error. A text is weak evidence of an outage, so any URL with its port counts. */
+/**
+ * Like `namesAddress`, for a wrapper that has kept only the text of an error. A text is weak evidence of an outage, so
+ * any URL with the same port counts.
+ */
 function namesAddressIn(text: string, payload: unknown): boolean {
   const address = ADDRESS_IN_TEXT.exec(text)?.groups
   return address !== undefined && namesAddress({ code: 'ENOTFOUND', ...address }, payload, true)
@@ -44,7 +52,8 @@ function isUnknown(url: URL, { code, hostname }: Fields): boolean {
 }
 
 function isClosed(url: URL, { address, port }: Fields, texts: readonly string[]): boolean {
-  // The error has only the IP address of a name. So a name needs a port of its own: any link in the payload would fit port 443.
+  // The error has only the resolved IP address, so a host name can be matched only by its port. That port must be
+  // explicit, or any link in the payload would match port 443.
   if (!IP_ADDRESS.test(url.hostname)) return url.port === String(port)
   const ownPort = portOf(url)
   return [address, `[${address}]`].includes(url.hostname) && (ownPort ? [ownPort] : texts).includes(String(port))

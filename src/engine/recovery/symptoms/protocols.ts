@@ -1,7 +1,9 @@
 /**
- * The meaning of the errors of each protocol. `symptoms.ts` applies this table.
+ * A table of the errors of common protocols and client libraries, which says whether each error means that a service is
+ * down. `symptoms.ts` matches errors against it, for `outlastOutages`.
  *
- * To add a client, record its errors in `test/features/service-outages/corpus`, and add the rows that the failing test asks for. Prefer a code to a text.
+ * To add a client, record its errors in `test/features/service-outages/corpus`, and add the rows that the failing test
+ * asks for. Prefer matching a code to matching a text.
  */
 
 /**
@@ -12,23 +14,27 @@ export type Pattern = Readonly<Record<string, RegExp>>
 
 /** The columns of the table, from the strongest evidence to the weakest. */
 export interface Protocol {
-  /** The service took no call. */
+  /** Errors that show that the service did not accept the call at all. */
   readonly down?: readonly Pattern[]
-  /** The service or the message is at fault. */
+  /** Errors that either an outage or a bad message may cause. */
   readonly unclear?: readonly Pattern[]
-  /** As `unclear`, but the service has throttled the call, which so has had no effect. */
+  /** Like `unclear`, but the service has throttled the call, so the call had no effect. */
   readonly later?: readonly Pattern[]
-  /** A server has rejected this very call. Its text may quote the payload, so that text does not count. */
+  /**
+   * Errors with which a server rejects this particular call. Their text may quote the payload, so it is not searched.
+   */
   readonly rejected?: readonly Pattern[]
-  /** For clients that give an error no code, and for wrappers that keep only its text. */
+  /**
+   * Message texts that mean `down`, for clients whose errors have no code, and for wrappers that keep only the text.
+   */
   readonly downTexts?: readonly RegExp[]
   readonly unclearTexts?: readonly RegExp[]
-  /** Unclear texts that count only if a client has dropped their cause. Otherwise the cause decides. */
+  /** Texts that mean `unclear` only if the error has lost its `cause`. Otherwise the cause decides. */
   readonly bareTexts?: readonly RegExp[]
 }
 
 export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
-  // A store that gives no answer may still have taken the enqueue or the forward.
+  // An unavailable store is only `unclear`, because it may have stored the message without answering.
   Millrace: { down: [{ code: /^ERR_MILLRACE_OUTAGE$/ }], unclear: [{ code: /^ERR_MILLRACE_BACKEND_UNAVAILABLE$/ }] },
   sockets: {
     down: [{ syscall: /^connect$/ }, { code: /^(ECONNREFUSED|E(HOST|NET)UNREACH|UND_ERR_CONNECT_TIMEOUT)$/ }],
@@ -40,7 +46,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     ],
   },
   timeouts: {
-    // Much code times its calls out with an `AbortController`.
+    // Abort errors count too, because much code implements timeouts with an `AbortController`.
     unclear: [
       { code: /^(ETIMEDOUT|\w*Timeout(Error)?|AbortError|ERR_CANCELED)$/ },
       { class: /^(APIConnection)?TimeoutError$/ },
@@ -52,7 +58,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     downTexts: [/\bgetaddrinfo (ENOTFOUND|EAI_AGAIN)\b/],
   },
   TLS: {
-    // These errors name no host, so they cannot show whether the payload has chosen the server.
+    // These are only `unclear`, because they name no host, and the payload may have chosen the server.
     unclear: [{ code: /^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/ }],
     unclearTexts: [/certificate has expired/],
   },
@@ -60,12 +66,12 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     down: [{ code: /^503$/ }],
     unclear: [
       { code: /^(408|5\d\d)$/ },
-      // The body has ended before its length.
+      // The body was shorter than its `Content-Length`.
       { code: /^(UND_ERR_RES|ERR_HTTP)_CONTENT_LENGTH_MISMATCH$/ },
     ],
     later: [
       { code: /^429$/ },
-      // AWS throttles with the status 400, GitHub with 403, and Slack's client drops its 429.
+      // AWS throttles with status 400, GitHub with 403, and Slack's client drops the status 429.
       { code: /Throttl(ed|ing)|ThroughputExceeded|_rate_limited_error$/ },
       { code: /^403$/, message: /rate limit/ },
     ],
@@ -75,19 +81,20 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
       /service unavailable|bad gateway|gateway time-?out|internal server error|too many requests/i,
       // The error page of a proxy. Stripe's client drops the status of such a page.
       /<title>5\d\d |^Invalid JSON received from the Stripe API/,
-      // Users of `fetch` put the status into a text.
+      // Code that uses `fetch` often puts the status into its own error message.
       /\b(HTTP|status)[^\d/]{0,10}(408|429|5\d\d)\b/i,
       /^curl: \((52\)|56\)|22\) \D+(408|429|5\d\d))/m,
     ],
-    // `fetch` has this one text for a dead server, a loop of redirects and a bad certificate.
+    // `fetch` uses this same text for a dead server, a redirect loop and a bad certificate.
     bareTexts: [/(^|: )fetch failed\.?$|TypeError: fetch failed(?![,:])/],
   },
   'HTTP/2': {
-    // `fetch` speaks it to each server that prefers it. Such a server resets one stream, where it would otherwise drop the connection.
+    // `fetch` uses HTTP/2 with servers that prefer it. Such a server resets one stream instead of dropping the
+    // connection.
     unclear: [
       { code: /^ERR_HTTP2_STREAM_ERROR$/, message: /NGHTTP2_(?!PROTOCOL_ERROR)/ },
       { code: /^ERR_HTTP2_(SESSION_ERROR|(GOAWAY|INVALID)_SESSION)$/ },
-      // `fetch` has this code for a forbidden or a huge header too.
+      // Check the text too, because `fetch` uses the same code for a forbidden or oversized header.
       { code: /^UND_ERR_INFO$/, message: /^HTTP\/2: "?(stream|GOAWAY|PING)/ },
     ],
     // The answer to a malformed request.
@@ -98,7 +105,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     ],
   },
   gRPC: {
-    // UNAVAILABLE also ends a call whose connection has dropped, and the payload may have crashed that server.
+    // Only some UNAVAILABLE errors mean `down`. The code also ends a call whose connection dropped, and the payload may
+    // have crashed that server.
     down: [{ message: /^14 UNAVAILABLE: (No connection established|Name resolution failed|no healthy upstream)/ }],
     unclear: [{ message: /^(4 DEADLINE_EXCEEDED|13 INTERNAL|14 UNAVAILABLE):/ }],
     later: [{ message: /^8 RESOURCE_EXHAUSTED:/ }],
@@ -113,7 +121,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     rejected: [{ responseCode: /^5\d\d$/, command: /./ }],
   },
   PostgreSQL: {
-    // The server stops, starts or has too many clients. PostgREST or postgres.js cannot reach the server.
+    // The server is stopping, is starting, or has too many clients. Or PostgREST or postgres.js cannot reach it.
     down: [{ code: /^(57P0[13]|53300|PGRST00[012]|CONNECT_TIMEOUT)$/ }],
     unclear: [
       // The server has crashed, has timed out, is read-only, or lacks disk space or memory.
@@ -166,7 +174,7 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     unclearTexts: [/^The client is closed/],
   },
   AMQP: {
-    // A bad message closes its channel too, so only a channel that has lost its socket counts.
+    // A bad message also closes its channel, so count only a channel that has lost its socket.
     unclear: [{ stackAtStateChange: /^Stack capture: Socket error/ }],
     unclearTexts: [/^message nacked$/],
   },

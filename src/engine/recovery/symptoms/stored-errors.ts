@@ -1,10 +1,15 @@
-/** Reads the symptom of an error that the store has only as the text of `describeReason`. */
+/**
+ * Classifies an error of which only the text is left, as `describeReason` formats it for the store. It extracts the
+ * codes from that text, and then applies `symptoms.ts`.
+ */
 import { isBug } from '../../../contract/errors/bugs.ts'
 import { symptomOf } from './symptoms.ts'
 
 const MAX_LENGTH = 1_000
 
-/** Finds the names, codes and statuses of the text's errors again. */
+/**
+ * Whether the text of a stored error indicates an outage, judging by the error names, codes and HTTP statuses in it.
+ */
 export function looksLikeOutage(error: string): boolean {
   const message = error.slice(0, MAX_LENGTH)
   const codes = message.match(/\b(?:E[A-Z_]{4,}|UND_ERR_\w+|[A-Z]\w*Error)\b|(?<=\b(?:code|status|HTTP) )\w+/g) ?? []
@@ -12,7 +17,10 @@ export function looksLikeOutage(error: string): boolean {
   return symptomOf({ message: message.replace(/^\w+: /, ''), code: codes }) !== undefined
 }
 
-/** For the error of a call that waits as in an outage: whether it waits for a fix, and for no service. `fetch` throws a `TypeError` too. */
+/**
+ * Whether the error of a waiting call is a programming error, so that the call waits for a code fix instead of a
+ * service. The name alone is not enough, because `fetch` also throws a `TypeError`.
+ */
 export function looksLikeBug(error: string): boolean {
   return isBug({ name: /^\w+/.exec(error)?.[0] }) && !looksLikeOutage(error)
 }

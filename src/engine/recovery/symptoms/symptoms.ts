@@ -1,23 +1,32 @@
-/** Reads from an error whether a service may be down. `protocols.ts` has the codes and the texts. */
+/**
+ * Infers from a thrown error whether a service may be down. `outlastOutages` uses the result, the "symptom", to decide
+ * whether a failure costs an attempt. The known codes and texts are in `protocols.ts`.
+ */
 import { errorsIn, type Fields, isScalar, textsIn } from '../../observe/contents.ts'
 import { type Pattern, PROTOCOLS } from './protocols.ts'
 
 /**
- * - `'down'`: the service took no call, so the payload cannot be at fault.
- * - `'unclear'`: a bad payload can cause this error too.
- * - `'bug'`: a step of a run waits for a fix, as `contract/errors/bugs.ts` explains. No error shows this by itself.
+ * What an error says about the service that was called.
+ *
+ * - `'down'`: the service did not accept the call, so the payload cannot be at fault.
+ * - `'unclear'`: an outage can cause this error, but so can a bad payload.
+ * - `'bug'`: a workflow step waits for a code fix, as `contract/errors/bugs.ts` explains. `symptomOf` never returns
+ *   this.
  */
 export type Symptom = 'down' | 'unclear' | 'bug'
 
 const TABLE = Object.values(PROTOCOLS)
 const CODE_FIELDS = ['name', 'code', 'originalCode', 'codeName', 'errorLabels', 'status', 'statusCode']
 
-/** Codes come before texts, and a text does not count where it quotes the payload. Throws if a getter of the error does. */
+/**
+ * Classifies an error and its inner errors. Codes take precedence over texts, and text that only quotes the payload is
+ * ignored. Throws if a getter of the error throws.
+ */
 export function symptomOf(error: unknown, payload?: unknown): Symptom | undefined {
   const errors = errorsIn(error, payload).map((fields) => new Evidence(fields, payload))
   if (errors.some((each) => each.fits('down'))) return 'down'
   if (errors.some((each) => each.fits('unclear') || each.fits('later'))) return 'unclear'
-  // The wrappers of a rejection repeat its text, or add the values of the query.
+  // Ignore the texts of a rejection and of its wrappers, which may repeat that text or add the values of the query.
   const credible = errors.slice(errors.findLastIndex((each) => each.fits('rejected')) + 1)
   if (credible.some((each) => each.says('downTexts'))) return 'down'
   if (credible.some((each) => each.says('unclearTexts'))) return 'unclear'
@@ -48,7 +57,7 @@ class Evidence {
     return TABLE.some((protocol) => protocol[column]?.some(fits))
   }
 
-  /** Supabase keeps the text of a cause in `details`. */
+  /** Whether the error's text matches a column. It also checks `details`, where Supabase keeps the text of a cause. */
   says(column: 'downTexts' | 'unclearTexts' | 'bareTexts'): boolean {
     const says = (words: RegExp): boolean => this.#hasOwnWords('message', words) || this.#hasOwnWords('details', words)
     return TABLE.some((protocol) => protocol[column]?.some(says))
@@ -64,11 +73,12 @@ class Evidence {
     return field === 'message' ? this.#hasOwnWords(field, wanted) : wanted.test(this.#textOf(field))
   }
 
-  /** Whether the field still has the words without its quotes from the payload. */
+  /** Whether the field still matches `words` after any text that it quotes from the payload is removed. */
   #hasOwnWords(field: string, words: RegExp): boolean {
     const text = this.#textOf(field)
     if (!words.test(text)) return false
-    // A payload that has the whole text quotes the error instead, as when a handler notes its last failure there.
+    // If the payload contains the whole text, then the payload is quoting the error, for example because a handler
+    // saved its last failure there.
     const quotes = textsIn(this.payload).filter((quote) => quote !== text && words.test(quote))
     return words.test(quotes.reduce((rest, quote) => rest.replaceAll(quote, '…'), text))
   }

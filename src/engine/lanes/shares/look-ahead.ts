@@ -15,8 +15,9 @@ import type { SplitTurns } from '../../source/split-turns.ts'
 export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
 
 /**
- * The number of parts that wait for their keys in one step. Above that number, the step requests nothing until some have passed. @limit A
- * worker
+ * The number of parts that may wait for their keys in one step. Above that number, the step requests nothing until some
+ * of them have started.
+ * @limit A worker
  */
 export const MAX_WAITING_PARTS = 10_000
 /** How many parts of one split may wait. That is enough to keep a key's lanes busy until the next parts arrive. */

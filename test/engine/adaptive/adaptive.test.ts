@@ -195,7 +195,7 @@ describe('the report', () => {
       await rateFor(21)
       expect(service.peak).toBe(6)
       expect(reports[0].bottleneck).toMatchObject({ sentence: expect.stringContaining('is now 4'), remedy: '' })
-      expect(reports.at(-1).bottleneck.remedy).toContain('raise that max')
+      expect(reports.at(-1).bottleneck.remedy).toContain('raise that "max"')
       expect(drawReport(reports.at(-1))).toContain('adaptive has found 6 of at most 6 lanes')
     }))
 

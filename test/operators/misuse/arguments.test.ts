@@ -116,7 +116,7 @@ const OPERATORS: Record<string, (source: Observable<never>) => Observable<unknow
 function refusalBy(name: string, found = ''): unknown {
   return expect.objectContaining({
     name: PipelineError.name,
-    message: expect.stringMatching(`^${name}\\(\\) takes.*${found}`),
+    message: expect.stringMatching(`^${name}\\(\\) expects single deliveries.*${found}`),
   })
 }
 

@@ -36,11 +36,9 @@ export const PIPELINES = {
   'no-handle': {
     code: 'MILLRACE_CREDIT',
     text: () =>
-      'this pipeline processes only one message at a time. To fix that, import mergeMap or concatMap from millrace ' +
-      'instead of rxjs, or wrap your function in handle(work). If you ack every message yourself, set the ' +
-      'concurrency with queue.source({ credit }). The cause is that an RxJS operator never acks, so the source ' +
-      'waits for your ack before it delivers the next message. If the operator is meant to drop messages, import ' +
-      'filter from millrace.',
+      'only one message at a time is processed, because RxJS never acks. Import mergeMap or concatMap from ' +
+      'millrace instead of rxjs, or use handle(work). If you ack manually, set the concurrency with queue.source({ ' +
+      'credit }). To drop messages, import filter from millrace.',
   },
   /**
    * RxJS's `switchMap` has cancelled a running handler when the next message arrived. The source now delivers one

@@ -8,7 +8,7 @@ import * as ofQueue from '../queue/key-limits.ts'
 import { isMarked, type Turns } from './turns.ts'
 
 const NO_LIMITS =
-  'the workflow has no limit that a key could replace. First set perKey.concurrency or a rate with perKey, with configure'
+  'the workflow has no per-key limit for setKeyLimits() to override. First set perKey.concurrency, or a rate with perKey: true, by calling configure()'
 
 export async function setKeyLimits(turns: Turns, key: string, given: KeyLimits | null): Promise<void> {
   name(key, 'key')

@@ -46,9 +46,9 @@ function refusalOf(history: History, step: string, failed: string[], repeat?: re
   const isOfLoop = (name: string) => history.allEnded.some((each) => each.name === `${name}#2` && hasEffects(each))
   const ofLoop = names.find((name) => !repeat?.includes(name) && isOfLoop(name))
   if (ofLoop !== undefined)
-    return `step ${describeValue(ofLoop)} began after it, and several calls have that name, so the run cannot keep their results. If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs`
+    return `step ${describeValue(ofLoop)} began after it, and was called several times under that name, so a retry cannot tell which stored result belongs to which call. If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs`
   if (names.length === 0 || repeat) return undefined
-  return `these steps began after it, and have seen its failures: ${listOf(names)}. Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results`
+  return `these steps began after it, so their results may depend on its failures: ${listOf(names)}. Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results`
 }
 
 /** With a misspelt name, the retry would keep the step, and the run could finish beyond repair. */
@@ -69,8 +69,8 @@ export function cannotRetry(step: string, why: string): Error {
 
 function cannotRepeat(name: string, known: readonly string[], isHandled = false): Error {
   const why = isHandled
-    ? 'The function has handled its failure. To run its failed inputs again, pass it as "step"'
-    : `The failed jobs and the steps that began after the failure are: ${listOf(known)}`
+    ? 'The workflow function has handled the failure of that step. To run its failed inputs again, pass it as "step"'
+    : `"repeat" accepts only failed jobs and steps that began after the failure. Those are: ${listOf(known)}`
   const expected = 'a failed job, or a step that began after the failure'
   return new InvalidOptionError('retry.repeat', name, expected, `cannot repeat ${describeValue(name)}. ${why}`)
 }

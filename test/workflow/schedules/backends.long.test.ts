@@ -126,7 +126,7 @@ const CASES: Record<string, (open: () => Backend) => Promise<void>> = {
     const backend = open()
     const command = new Schedules('shop', { backend })
     expect(await command.list()).toEqual([])
-    await expect(command.runNow('report')).rejects.toThrow('that of a schedule in the store')
+    await expect(command.runNow('report')).rejects.toThrow('the name of an existing schedule')
     expect(await backend.queues()).toEqual([])
 
     const world = new World(open())

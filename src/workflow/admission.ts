@@ -1,8 +1,12 @@
 /**
- * The part of a worker that offers places to queued runs. The store decides which ticket is next: see `turns.ts`.
+ * The part of a workflow worker that lets queued runs begin. `worker.ts` starts one `RunAdmission` for each worker.
  *
- * A worker offers only as many places as it has room for. Otherwise a whole backlog would begin at once. While runs wait for its
- * lanes, the worker looks at one ticket for each of their turns, so that a queued run of another key gets its turn among them.
+ * Each queued run has a *ticket* in a second queue (see `turns.ts`). The worker claims the next ticket, and sends the
+ * run an *offer*: a message with which the run can keep that claim as its concurrency slot.
+ *
+ * A worker makes offers only while it has capacity for `run.do` callbacks, because otherwise a whole backlog would
+ * begin at once. When the worker is full, it still considers one ticket each time that it wakes a waiting run. That
+ * gives queued runs of other keys their share of the round-robin.
  */
 
 import { abortable } from 'abort-controller-x'
@@ -24,25 +28,34 @@ import type { RunRecord } from './stored/record.ts'
 import { offerMessage } from './turns.ts'
 
 const MAX_OPEN_OFFERS = 4
-/** Each offer that lapses counts as an attempt. A ticket begins anew long before it would become a dead letter. */
+/**
+ * Each offer that expires unused counts as an attempt of its ticket. After this many, the ticket is stored afresh, long
+ * before it would become a dead letter.
+ */
 const MAX_LAPSES = 100
 const RETRY_MS = 1_000
-/** How often a stopping worker looks whether an activation is still at work on its offer. */
+/** How often a worker that is shutting down checks whether its offer is still being processed. */
 const WITHDRAW_POLL_MS = 20
 const MAX_CHECK_MS = 3_600_000
-/** A record may have a megabyte. */
+/** The page size of `#checkPlaces`. It is small because each run's record can be as large as a megabyte. */
 const PLACES_PER_PAGE = 25
 
 export class RunAdmission implements Member {
   readonly host: Host
   readonly lanes: ClosureLanes
   readonly #stopping = new AbortController()
-  /** Ends the storing and the withdrawal of an offer. Both go on during a stop, because the place would otherwise stay taken for a lease. */
+  /**
+   * Aborts the calls that store or withdraw an offer. It is separate from `#stopping`, because these calls must
+   * continue during a shutdown. Otherwise the offered slot would stay taken until its lease expires.
+   */
   readonly #calls = new AbortController()
   readonly #offers = new Set<Promise<unknown>>()
   readonly #watch: OutcomeWatch<unknown>
   readonly #ended: Promise<unknown>
-  /** The turn of the lanes in which the worker has last put a ticket back. */
+  /**
+   * The value of `waiting.turns` when this worker last released a ticket. The worker claims no further ticket until
+   * that counter moves, or it has capacity.
+   */
   #refusedInTurn = -1
 
   constructor(host: Host, lanes: ClosureLanes) {
@@ -63,7 +76,7 @@ export class RunAdmission implements Member {
   async #run(): Promise<void> {
     const { records, turns, checkMs } = this.host
     const { signal } = this.#stopping
-    // The consumer of the activations makes the same call, and reports its errors.
+    // Errors are ignored here, because the worker's main consumer also calls `ready()`, and reports them.
     while (!records.queue.isReady)
       await records.queue.ready(signal).catch(() => sleep(records.queue.clock, RETRY_MS, { signal }))
     if (!turns.isOn) await abortable(signal, turns.whenWanted)
@@ -75,7 +88,9 @@ export class RunAdmission implements Member {
     await Promise.allSettled([this.#repeat(() => this.#offerNext()), this.#repeat(check)])
   }
 
-  /** Rejects when the worker stops. */
+  /**
+   * Calls `work` in an endless loop, with a warning and a delay after each error. Rejects when the worker shuts down.
+   */
   async #repeat(work: () => Promise<void>): Promise<never> {
     const { records, turns } = this.host
     const { signal } = this.#stopping
@@ -102,7 +117,8 @@ export class RunAdmission implements Member {
       await commit(delivery, async () => [{ queue: turns.queue.name, message }])
       return
     }
-    // From here on, a renewal or a release by this worker could take the place away from a run that has begun.
+    // Stop managing this claim. From here on, a renewal or a release by this worker could take the concurrency slot
+    // away from a run that has begun.
     delivery.held.handOver()
     const { spare, waiting, options } = this.lanes
     if (
@@ -132,7 +148,10 @@ export class RunAdmission implements Member {
     return isNewTurn && this.#offers.size === 0 && waiting.hasRoomForNewcomer(options.concurrency)
   }
 
-  /** Takes an open offer back at a stop. Its ticket would otherwise stay claimed for a lease, although no worker may run. */
+  /**
+   * Withdraws an unanswered offer at shutdown. Otherwise its ticket would stay claimed until the lease expires,
+   * although there may be no worker left to process the offer.
+   */
   async #withdraw(run: string, offer: string, ticket: string, token: string): Promise<void> {
     const { records, turns } = this.host
     const { signal } = this.#calls
@@ -143,12 +162,16 @@ export class RunAdmission implements Member {
       else if ((await records.queue.request((driver, call) => driver.cancel(offer, call), { signal })) !== 'cancelling')
         break
     }
-    // Without the offer no activation can give the run this place, so the record has the last word.
+    // With the offer gone, no activation can give this slot to the run any more. So the record now shows reliably
+    // whether the run took it.
     const [record] = await records.read<RunRecord>([run], signal)
     if (record?.turn?.ticket !== ticket || !record.turn.hasPlace) await turns.release(ticket, token, signal)
   }
 
-  /** A worker of version 0.4.0 ends a run without freeing its place. Fulfils with whether a place may have been left so. */
+  /**
+   * Looks for concurrency slots that are held although their run no longer uses them, and sends offers that free them.
+   * A worker of version 0.4.0 ends a run without freeing its slot. Resolves to whether it found such a slot.
+   */
   async #checkPlaces(): Promise<boolean> {
     const { records, turns } = this.host
     const { signal } = this.#stopping

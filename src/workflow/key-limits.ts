@@ -1,5 +1,6 @@
 /**
- * The limits of single keys of a workflow. They are stored with its tickets, as the limits of all keys are: see `turns.ts`.
+ * Implements `workflow.setKeyLimits()`, `keyLimits()` and `listKeyLimits()`. A workflow's limits are enforced by its
+ * ticket queue (see `turns.ts`), so these functions delegate to the key limits of that queue.
  */
 import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.ts'
 import { InvalidOptionError } from '../contract/errors/errors.ts'
@@ -26,7 +27,10 @@ export async function* listKeyLimits(turns: Turns): AsyncGenerator<KeyLimitsEntr
   if (await openTickets(turns)) yield* ofQueue.listKeyLimits(turns.queue)
 }
 
-/** Fulfils with false if the runs take no turns. Asks the store, because another process may just have set the first limit. */
+/**
+ * Opens the ticket queue, or resolves to `false` if the workflow does not use one. Reads the stored settings, because
+ * another process may just have set the workflow's first limit.
+ */
 async function openTickets(turns: Turns): Promise<boolean> {
   const isOn = turns.isOn || isMarked(await turns.records.queue.call((driver) => driver.settings({})))
   if (isOn) await turns.open()

@@ -1,5 +1,6 @@
 /**
- * A queue that knows the type of its handler's result.
+ * The `Task` class: a `Queue` that also has a type for its handler's result. Workflows use tasks as the targets of
+ * `run.step` and `run.map`, so that the results of those steps are typed.
  */
 
 import type { Delivery } from '../contract/api/delivery.ts'
@@ -18,13 +19,17 @@ export type TaskOutcome<O> =
   | { readonly state: 'done'; readonly result: O; readonly resultError?: string }
   | Exclude<Outcome, { readonly state: 'done' }>
 
-/** Returns the result. With `resumable: true`, the handler may also be a generator that yields cursors and returns the result. */
+/**
+ * A handler that returns the task's result. With `resumable: true`, it may also be an async generator that yields
+ * cursors and returns the result.
+ */
 type TaskHandler<I, O, Resumable extends boolean> = (
   delivery: Delivery<I>,
 ) => O | PromiseLike<O> | (Resumable extends true ? AsyncGenerator<unknown, O> : never)
 
 /**
- * A `Queue` of payloads `I` whose handler returns an `O`. So a step, a request and an outcome have the type of the result.
+ * A `Queue` with payloads of type `I`, whose handler returns a result of type `O`. Workflow steps, `request()` and
+ * `outcome()` then give you a typed result.
  *
  * @example
  * ```ts
@@ -33,10 +38,10 @@ type TaskHandler<I, O, Resumable extends boolean> = (
  * ```
  */
 export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
-  /** Only for the compiler. */
+  /** Lets TypeScript infer the task's result type. This property does not exist at runtime. */
   declare readonly output?: O
 
-  /** As `queue.work`, but `storeResult` is on unless you turn it off. */
+  /** Like `queue.work()`, but `storeResult` defaults to `true`. */
   override async work<Resumable extends boolean = false, F extends Failure = FailureOf<I>>(
     handler: TaskHandler<I, O, Resumable>,
     options: ConsumeOptions<F> & { readonly resumable?: Resumable } = {},
@@ -45,7 +50,7 @@ export class Task<I = unknown, O = unknown, In = never> extends Queue<I, In> {
     return super.work(handler, { ...checked, storeResult: checked.storeResult ?? true })
   }
 
-  /** As `queue.runWorker`, but `storeResult` is on unless you turn it off. */
+  /** Like `queue.runWorker()`, but `storeResult` defaults to `true`. */
   override async runWorker<Resumable extends boolean = false, F extends Failure = FailureOf<I>>(
     handler: TaskHandler<I, O, Resumable>,
     options: QueueWorkerOptions<F> & { readonly resumable?: Resumable } = {},

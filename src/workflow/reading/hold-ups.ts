@@ -1,5 +1,7 @@
 /**
- * Says what holds up each open run. A diagnosis counts runs by these answers, and a listing chooses runs by them, so the two agree.
+ * Classifies why an open run is not progressing, as a `HeldBy` value such as `'retry'` or `'no-worker'`. The diagnosis
+ * counts runs by these values, and the `heldBy` filter of a listing selects runs by them. Both use this file, so that
+ * they agree.
  */
 
 import type { HeldBy } from '../../contract/monitoring/run-choice.ts'
@@ -12,7 +14,10 @@ import { isOver, outageOfClosures, postponementOf, type Step } from '../stored/s
 import { withPendingValue } from './pending-values.ts'
 import type { StepTrouble } from './step-troubles.ts'
 
-/** The troubles of a run's closures. Their `queue` is that of the workflow, and only the history has the error of a retry. */
+/**
+ * Returns the outages and retries of a run's `run.do` steps, from the record alone. Their `queue` is the workflow's own
+ * queue. A retry's `error` is empty, because only the history has it.
+ */
 export function troublesOfClosures({ name: queue }: Records, { record }: ListedRun): StepTrouble[] {
   if (record.end || record.error !== undefined) return []
   const outage = outageOfClosures(record)
@@ -23,7 +28,10 @@ export function troublesOfClosures({ name: queue }: Records, { record }: ListedR
   return outage ? [{ ...outage, kind: 'outage', queue }, ...retries] : retries
 }
 
-/** A postponed attempt waits for its service, which is no retry. */
+/**
+ * The number of failed attempts of a `run.do` step. It is 0 while the step waits out an outage or a `RetryAfter`,
+ * because that is not a retry.
+ */
 function failuresOf(step: Step): number {
   if (step.kind !== 'do' || step.end || postponementOf(step)) return 0
   return (step.attempt ?? 0) - (step.running ? 1 : 0)
@@ -43,7 +51,7 @@ export function heldByOf(trouble: StepTrouble): HeldBy | undefined {
   return looksLikeBug(trouble.error) ? 'bug' : 'outage'
 }
 
-/** A queue alone means each hold-up in it. */
+/** Defaults `heldBy` to `'any'` if the filter has `heldIn`. */
 export function withHeldBy<Filter extends RunFilter>(filter: Filter): Filter {
   return filter.heldIn === undefined ? filter : { ...filter, heldBy: filter.heldBy ?? 'any' }
 }
@@ -53,7 +61,10 @@ export function fitsHoldUp(trouble: StepTrouble, { heldBy, heldIn = trouble.queu
   return by !== undefined && (heldBy === 'any' || heldBy === by) && trouble.queue === heldIn
 }
 
-/** The runs that wait for a `send` or a `post`, each with its step. A run whose value or cancel is stored waits for a worker instead. */
+/**
+ * Resolves to the runs that are waiting for a `send` or a `post`, each with the waiting step. Leaves out a run whose
+ * value or cancel is already stored, because that run is waiting for a worker.
+ */
 export async function waitingForValue(
   records: Records,
   runs: readonly ListedRun[],

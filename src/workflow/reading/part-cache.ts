@@ -1,7 +1,8 @@
 /**
- * Keeps the parts of histories that watchers have read last. A stored part never changes, so no entry gets old.
+ * A size-limited cache of the history parts that `workflow.watch()` has read most recently. All watchers of one
+ * `Workflow` object share it. A stored part never changes, so entries need no invalidation.
  *
- * The cache keeps a part as JSON text. So it knows the size, and each watcher parses a copy of its own.
+ * Parts are cached as JSON text, which makes their size known, and lets each watcher parse its own copy.
  */
 
 const MAX_CHARACTERS = 8 * 1024 * 1024
@@ -14,7 +15,7 @@ export class PartCache {
     return this.#texts.get(key)
   }
 
-  /** Drops the oldest parts if the cache is full. */
+  /** Adds a part, and evicts the oldest parts if the cache is full. */
   add(key: string, text: string): void {
     if (this.#texts.has(key)) return
     this.#texts.set(key, text)

@@ -1,15 +1,19 @@
 /**
- * Finds the values that are stored for open steps, and that no worker has seen.
+ * Finds open waits whose value has been sent or posted, but not yet processed by a worker. `status.ts` shows them as
+ * `isValuePending`, and `hold-ups.ts` uses this to avoid reporting that such a run still needs its value.
  */
 import type { Records } from '../records.ts'
 import type { SentValue } from '../steps/waits.ts'
 import { postedId, sentIds, valueIdOfStep } from '../stored/record.ts'
 import { type Step, valueNamesOf } from '../stored/step.ts'
 
-/** A posted value may have any id, so only a listing finds it. */
+/**
+ * How many ready messages are searched for posted values. A posted value may have any id, so only a listing can find
+ * it.
+ */
 const READY_SAMPLE = 100
 
-/** Resolves to those of the steps that have such a value. */
+/** Resolves to the steps in `open` whose value is already stored. */
 export async function withPendingValue(
   records: Records,
   open: readonly { readonly id: string; readonly step: Step }[],

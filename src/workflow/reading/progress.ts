@@ -1,5 +1,6 @@
 /**
- * The progress of maps, for one watcher. The record has the counts of each open step, so the history needs no event for them.
+ * Produces the `progress` events of maps for one watcher of `workflow.watch()`, on behalf of `stream.ts`. They are
+ * derived from the counts of the open steps in the run's record, so the history stores no progress events.
  */
 import type { HistoryEvent } from '../stored/events.ts'
 import { countsOf, type Step } from '../stored/step.ts'
@@ -7,9 +8,12 @@ import { countsOf, type Step } from '../stored/step.ts'
 export const MIN_PROGRESS_MS = 250
 
 /**
- * How far a map of two or more inputs is. `ended` includes the `failures`, which are the inputs that have failed or were cancelled.
- * It comes at most four times a second while the counts change, and the last one before `step-ended` has the final counts. It is not
- * stored, so it repeats the `number` of the event before it, and a late watcher gets only the last one.
+ * The progress of a map with two or more inputs. `ended` counts all finished inputs, including the `failures`, which
+ * are the inputs that failed or were cancelled.
+ *
+ * The event is emitted at most four times a second while the counts change. The last one before `step-ended` has the
+ * final counts. Progress is not stored, so the event repeats the `number` of the previous event, and a watcher that
+ * starts late gets only the latest progress.
  */
 export interface MapProgress {
   readonly type: 'progress'
@@ -20,10 +24,13 @@ export interface MapProgress {
 }
 
 export class Progress {
-  /** What the watcher has been told about each map. After the end of a map, a record behind its checkpoints may still have it. */
+  /**
+   * The last progress that was emitted for each map. `'ended'` suppresses further events, because a record that lags
+   * behind its checkpoints may still list the map as open.
+   */
   readonly #told = new Map<string, { readonly ended: number; readonly at: number } | 'ended'>()
 
-  /** Returns the news about the open steps of a record. */
+  /** Returns a progress event for each open map whose count has changed, at most once in `MIN_PROGRESS_MS`. */
   ofOpenSteps(steps: readonly Step[], at: number): MapProgress[] {
     return steps.filter(isMap).flatMap((step) => {
       const told = this.#told.get(step.name)
@@ -34,7 +41,7 @@ export class Progress {
     })
   }
 
-  /** Returns the final counts, if the event ends a map. */
+  /** Returns the final progress of a map if `event` ends that map. It must be emitted before the event. */
   before(event: HistoryEvent): MapProgress[] {
     if (event.type === 'began') this.#told.delete(event.step.name)
     if (event.type !== 'ended' || !isMap(event.step)) return []
@@ -43,7 +50,7 @@ export class Progress {
   }
 }
 
-/** A number that changes when an open map goes on. */
+/** The total number of finished inputs in these maps. A poll compares it with the previous total to detect progress. */
 export function endedInputsOf(steps: readonly Step[]): number {
   return steps.filter(isMap).reduce((sum, { ended }) => sum + ended, 0)
 }

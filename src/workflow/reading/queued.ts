@@ -1,34 +1,42 @@
 /**
- * Says why a run is queued.
+ * Works out why a run is queued, for the `queued` field of `workflow.status()` and `workflow.list()`. A listing uses
+ * only the run's record. `status()` also asks the store which limit applies.
  */
 import type { Explanation } from '../../contract/driver/driver.ts'
 import type { Host } from '../stored/host.ts'
 import { hasBegun, isQueued, type RunRecord } from '../stored/record.ts'
 
-/** Why a run is waiting to start, or is waiting for a place in order to continue. */
+/** Why a run is waiting to begin, or is waiting for a concurrency slot in order to continue. */
 export interface Queued {
   /**
-   * - `'delay'`: its `delayMs` is not over, or its `runAt` has not come.
-   * - `'perKey'`, `'maxRunning'`, `'rate'`: this limit holds it back. A listing says `'turn'` instead.
-   * - `'turn'`: it waits for the runs before it, or for a worker.
+   * - `'delay'`: the run's `delayMs` has not passed, or its `runAt` has not come.
+   * - `'perKey'`, `'maxRunning'`, `'rate'`: this limit is holding the run back. `workflow.list()` reports `'turn'`
+   *   instead.
+   * - `'turn'`: the run is waiting behind other runs, or for a worker.
    */
   readonly reason: 'delay' | 'perKey' | 'maxRunning' | 'rate' | 'turn'
-  /** When the delay ends, or when the rate lets the next run begin. */
+  /** When the delay ends, or when the rate limit lets the next run begin. */
   readonly until?: number | undefined
-  /** How many queued runs of its key come first. PostgreSQL counts up to 10,000. A listing leaves this out. */
+  /**
+   * How many queued runs with the same key are ahead of this run. PostgreSQL counts up to 10,000. `workflow.list()`
+   * leaves this out.
+   */
   readonly ahead?: number | undefined
 }
 
 const REASONS = { perKey: 'perKey', maxClaimed: 'maxRunning', rate: 'rate', retryAfter: 'turn' } as const
 
-/** What the record alone says. */
+/** Returns why a run is queued, as far as its record shows. */
 export function queuedOf(record: RunRecord): Queued | undefined {
   if (!isQueued(record)) return undefined
   const { delayMs, beginsAt } = record
   return !hasBegun(record) && (delayMs || beginsAt) ? { reason: 'delay', until: beginsAt } : { reason: 'turn' }
 }
 
-/** Also asks the store about the ticket of the run, or else about its delayed record. */
+/**
+ * Like `queuedOf`, but gets the details by asking the store about the run's ticket, or about its delayed record if it
+ * has no ticket.
+ */
 export async function explainQueued(
   { records, turns }: Host,
   run: string,

@@ -1,6 +1,9 @@
 /**
- * Finds what holds up the steps of a run in other queues and workflows. A record shows only that such a step is open. So this reads the
- * oldest open message or child run of each step, and the head of its queue if that message waits in line.
+ * Finds out why a run's steps are stuck in other queues or workflows: an outage, retries, a pause, a missing worker or
+ * a hanging handler. Statuses, listings and the diagnosis use it.
+ *
+ * A record shows only that such a step is open. So this reads the oldest open message or child run of each step. If
+ * that message is waiting to be claimed, it also reads the front of its queue.
  */
 import { json } from '../../contract/codecs/codec.ts'
 import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
@@ -16,37 +19,51 @@ import { oldestOpen, type Unreported, unreported } from '../steps/checks.ts'
 import { Ids, type Read, type RunRecord } from '../stored/record.ts'
 import { hasMessages, oldestRange, outageOfClosures, type Step } from '../stored/step.ts'
 
-/** A live worker takes a message much sooner. */
+/**
+ * A message that has been ready for this long suggests that its queue has no worker. A live worker would claim it much
+ * sooner.
+ */
 export const UNTAKEN_MS = 5_000
-/** Work without progress may hang after this time. A message that holds up a backlog may do so after `BLOCKING_MS`. */
+/**
+ * A handler that shows no progress for this long may be hanging. If other messages are waiting behind it, the shorter
+ * `BLOCKING_MS` applies.
+ */
 export const QUIET_MS = 300_000
 const BLOCKING_MS = 60_000
-/** How many claimed and delayed messages of a queue show whether it is in an outage. */
+/** How many messages in each state are sampled to decide whether a queue is in an outage. */
 const HEAD = 25
-/** The most claims that are read to find out whether all handlers of a queue hang. */
+/** The maximum number of claims that are read to find out whether all handlers of a queue are hanging. */
 const MAX_CLAIMS = 1_000
-/** The most steps and child runs that are read for one run, at all depths together. */
+/** The maximum number of steps that are examined for one run, including the steps of all its descendants. */
 const MAX_STEPS = 10
-/** How many open inputs of a map show whether most of them fail. */
+/** How many open inputs of a map are sampled to decide whether most of them are failing. */
 const MAP_SAMPLE = 12
 
-/** `queue` is the name in the store of the queue or the child workflow that has the trouble. */
+/**
+ * A reason why a step is stuck. `queue` is the stored name of the queue or child workflow in which the problem lies.
+ */
 export type StepTrouble = { readonly step: string; readonly queue: string } & Cause
 
 type Cause =
   | { readonly kind: 'outage'; readonly error: string; readonly since: number }
-  /** For a map, `inputs` says how its oldest open inputs, and those between them, have fared. */
+  /**
+   * The step's message is being retried. For a map, `inputs` estimates how many of the inputs around its oldest open
+   * inputs have failed and succeeded.
+   */
   | { readonly kind: 'retry'; readonly error: string; readonly failures: number; readonly inputs?: LatestWork }
   | { readonly kind: 'blocked'; readonly error: string }
   | { readonly kind: 'paused' }
-  /** One read cannot tell a handler that hangs from a slow one. With `isBehind`, the message is ready, and waits behind such handlers. */
+  /**
+   * A handler has shown no progress for a long time, so it is either hanging or slow. With `isBehind`, the step's own
+   * message is still ready, and is waiting behind such handlers.
+   */
   | { readonly kind: 'quiet'; readonly since: number; readonly isBehind?: true }
   | { readonly kind: 'untaken'; readonly waitedMs: number }
   | { readonly kind: 'unreadable'; readonly cause: unknown }
 
 /**
- * Resolves to the troubles of each run. A queue that cannot be read is a trouble too, because a user may have the right to read only
- * the workflow.
+ * Resolves to the troubles of each run. A queue that cannot be read is reported as a trouble instead of an error,
+ * because the user may have permission to read only the workflow.
  */
 export async function readStepTroubles({ name, queue }: Records, runs: readonly ListedRun[]): Promise<StepTrouble[][]> {
   const reader = new StepReader(queue.backend)
@@ -69,7 +86,10 @@ function isQuiet({ claimedAt = Infinity, progress, cursor }: Partial<Omit<Stored
   return !progress && !cursor && Date.now() - claimedAt >= BLOCKING_MS
 }
 
-/** Reads the head of each queue only once. */
+/**
+ * Reads the messages and queues of steps. It caches what it learns about each queue, so that many runs share those
+ * reads.
+ */
 class StepReader {
   readonly backend: Backend
   readonly #queues = new Map<string, OpenQueue<unknown>>()
@@ -123,7 +143,8 @@ class StepReader {
     const found = await Promise.all(open.map(inspect))
     const failed = open.filter((_, at) => found[at] && found[at].state !== 'dead' && found[at].attempt > 1)
     const span = failed.length === 0 ? 0 : Number(failed.at(-1)?.index) - Number(failed[0]?.index) + 1
-    // Bad inputs may stand side by side, so those that have ended behind them count too. A full sample gets only its share.
+    // Bad inputs may be adjacent, so also count the later inputs that have ended as successes. If the whole sample has
+    // failed, scale that count down to the sample's share of the open inputs.
     const share = failed.length < MAP_SAMPLE ? 1 : MAP_SAMPLE / (step.sent - step.ended)
     const behind = share * (step.ended - (open[0]?.index ?? 0))
     return { failed: failed.length, succeeded: Math.max(span - failed.length, behind) }
@@ -147,7 +168,10 @@ class StepReader {
     return Date.now() - since >= QUIET_MS || (await this.#statsOf(queue)).ready > 0 ? [{ kind: 'quiet', since }] : []
   }
 
-  /** A ready message is held up if all claims of its queue are quiet, unless it waits for something else, such as a rate. */
+  /**
+   * Reports a ready message as stuck if no claimed message of its queue shows progress. A message that waits for
+   * something else, such as a rate limit, is not reported.
+   */
   async #ofHangs(queue: string, id: string): Promise<Cause[]> {
     const { paused, claimed, limited, oldestReadyAgeMs } = await this.#statsOf(queue)
     if (paused || claimed === 0 || oldestReadyAgeMs < UNTAKEN_MS) return []
@@ -171,22 +195,29 @@ class StepReader {
     return hasWorker ? [] : [{ kind: 'untaken', waitedMs: oldestReadyAgeMs }]
   }
 
-  /** A busy worker may have been between two claims, and one that reports may claim nothing on purpose. */
+  /**
+   * Whether a queue without claims has a worker after all. A busy worker may have been between two claims, and a worker
+   * that publishes reports may be claiming nothing on purpose.
+   */
   async #hasWorker(queue: string, before: QueueStats): Promise<boolean> {
-    // A user may lack the right to read the reports.
+    // Ignore errors, because the user may lack permission to read the workers' reports.
     if ((await this.#statsOf(REPORTS + queue).catch(() => undefined))?.delayed) return true
     const after = await this.#request(queue, (driver) => driver.stats())
     const endsOf = ({ ackedTotal, forwardedTotal, dead }: QueueStats): number => ackedTotal + forwardedTotal + dead
     return after.claimed > 0 || endsOf(after) > endsOf(before)
   }
 
-  /** In an outage a worker claims only a few probes, so most messages have never been tried. */
+  /**
+   * Looks for an outage among the other messages of a queue. During an outage a worker tries only a few messages, so
+   * most ready messages show no sign of it themselves.
+   */
   async #outageAhead(queue: string, key: string | undefined): Promise<ReturnType<typeof outageOf>> {
     const waits = await this.#outages.getOrInsertComputed(queue, async () => {
       const stats = await this.#statsOf(queue)
       const head = (state: StoredMessage['state'], count: number) => (count > 0 ? this.#head(queue, state, HEAD) : [])
       const claims = await head('claimed', stats.claimed)
-      // A worker that calls its handler for new messages is held up by no outage.
+      // If any claimed message is not waiting out an outage, the worker is handling new messages, so no outage is
+      // holding it up.
       if (stats.paused || !claims.every(outageOf)) return []
       return [...claims, ...(await head('delayed', stats.delayed)), ...(await head('ready', stats.limited))].filter(
         outageOf,
@@ -211,7 +242,10 @@ class StepReader {
     }
   }
 
-  /** The queue is never made ready, so it needs no codec and stores no settings. */
+  /**
+   * Calls the driver of a queue that is opened by name. `ready()` is never called on that queue, so it needs no codec
+   * and stores no settings.
+   */
   #request<R>(name: string, read: (driver: WholeDriver) => Promise<R>): Promise<R> {
     return this.#queues
       .getOrInsertComputed(name, () => new OpenQueue(name, { backend: this.backend }, this))

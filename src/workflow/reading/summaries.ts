@@ -1,5 +1,6 @@
 /**
- * Lists runs as `workflow.list` and the dashboard show them.
+ * Builds the `RunSummary` of each listed run, for `workflow.list()` and the dashboard. It also applies the filters
+ * `outage` and `heldBy`, which the index cannot answer, because they require reading the messages of the runs' steps.
  */
 import type { Codec } from '../../contract/codecs/codec.ts'
 import { instantOf, type ListedRun, type ListReader, RECORDS_PER_READ } from '../listing/list-reader.ts'
@@ -13,8 +14,11 @@ export type ShownRun = ListedRun & { readonly summary: RunSummary }
 type Runs = AsyncIterable<ListedRun> | Iterable<ListedRun>
 
 /**
- * Yields the runs that fit, newest first. The index knows only the outages of closures, so the filter `outage` also reads the other open
- * runs. Under a budget those come last, or they could use it up. The `likely` runs come first, for the same reason.
+ * Yields the runs that match the filter, newest first.
+ *
+ * The index knows only the outages of `run.do` callbacks, so the `outage` filter must also examine all other open runs.
+ * With a budget, those runs come last, because they could use it up. For the same reason, the runs in `likely` come
+ * first.
  */
 export async function* listSummaries(
   reader: ListReader,
@@ -48,7 +52,10 @@ async function* withSummaries(
   yield* await summarize(reader, batch, filter, codec)
 }
 
-/** Reads the steps of all runs at once, and leaves out the runs whose steps do not fit the filter. */
+/**
+ * Builds the summaries of a batch of runs, reading their steps in parallel. Leaves out the runs whose steps do not
+ * match the filter.
+ */
 export async function summarize(
   { records }: ListReader,
   runs: readonly ListedRun[],

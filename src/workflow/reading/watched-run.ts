@@ -1,8 +1,9 @@
 /**
- * Reads one run for all its watchers. The first watcher that needs an answer calls the store, and the others get the same answer.
+ * Polls one run on behalf of all its watchers in a `Workflow` object, for `stream.ts`. The first watcher that needs new
+ * data calls the store, and the others share the result.
  *
- * Each watcher pulls at its own pace, so nothing piles up for a slow one. A store sends no hint for a new part of a history. So
- * watchers poll, the less often the longer the run has been quiet.
+ * Each watcher pulls at its own pace, so no events are buffered for a slow watcher. Polling is necessary because a
+ * store sends no notification for a new history part. The interval grows while the run is idle.
  */
 import type { Records } from '../records.ts'
 import { Ids, type RunRecord, series } from '../stored/record.ts'
@@ -10,25 +11,28 @@ import type { PartCache } from './part-cache.ts'
 import { endedInputsOf, MIN_PROGRESS_MS } from './progress.ts'
 import { readRecordWith } from './read-record.ts'
 
-/** The delay between two polls is this share of the quiet time, within the bounds below. */
+/** The polling interval as a fraction of the time for which the run has been idle, within the bounds below. */
 const POLL_SHARE = 1 / 4
 const MIN_POLL_MS = 25
 const MAX_POLL_MS = 1_000
-/** A test in virtual time may wait for weeks. */
+/** The maximum polling interval in virtual time, where a test may simulate weeks. */
 const MAX_VIRTUAL_POLL_MS = 3_600_000
 const PARTS_PER_READ = 16
-/** Stands for the text of a part that the store does not have. */
+/** Stands in for the text of a part that is not in the store. */
 const MISSING = ''
 
-/** The answer to one poll. */
+/** The result of one poll. */
 export interface Poll {
   readonly record: RunRecord | undefined
-  /** The number behind the last known part. Checkpoints make it higher than the record says. */
+  /**
+   * The number after that of the last known history part. With checkpoints, it can be higher than the record's
+   * `nextPart`.
+   */
   readonly nextPart: number
   readonly answeredAt: number
-  /** When a poll has last found a new part. */
+  /** When a poll last found a new history part. */
   readonly changedAt: number
-  /** When a poll has last found that a map has gone on. */
+  /** When a poll last found that a map had made progress. */
   readonly progressAt: number
   readonly nextPollAt: number
 }
@@ -38,7 +42,7 @@ export class WatchedRun {
   readonly id: string
   readonly cache: PartCache
   readonly #closing = new AbortController()
-  /** The reads of older parts that are on their way. */
+  /** The reads of older parts that are in flight, so that watchers can share them. */
   readonly #blocks = new Map<string, Promise<string[]>>()
   #polling: Promise<Poll> | undefined
   #last: Poll | undefined
@@ -49,7 +53,10 @@ export class WatchedRun {
     this.cache = cache
   }
 
-  /** Fulfils with a poll for a new watcher. An earlier poll serves only if the run was open, because a start or a retry may follow. */
+  /**
+   * Resolves to a poll for a new watcher. A recent poll is reused only if it found the run open, because a missing or
+   * ended run may have been started or retried since.
+   */
   async firstPoll(): Promise<Poll> {
     const earlier = await (this.#polling ?? this.#last)
     if (!earlier?.record || earlier.record.end) return this.#poll()
@@ -61,12 +68,16 @@ export class WatchedRun {
     return this.#last && this.#last !== seen ? this.#last : this.#poll()
   }
 
-  /** Fulfils with the texts of one or more parts from `from` to below `to`, or with none if the part `from` is missing. */
+  /**
+   * Resolves to the JSON of one or more consecutive parts, starting at `from` and ending before `to`. The list is empty
+   * if the part `from` is missing.
+   */
   async readParts(record: RunRecord, from: number, to: number): Promise<string[]> {
     if (from >= to) return []
     const cached = this.cache.get(keyOf(record, from))
     if (cached !== undefined) return upToMissing([cached])
-    // Blocks begin at fixed numbers, so watchers that resume at different events still share them.
+    // Align the blocks to fixed part numbers, so that watchers which resume at different events still share their
+    // reads.
     const start = from - (from % PARTS_PER_READ)
     const end = Math.min(to, start + PARTS_PER_READ)
     const key = keyOf(record, end)
@@ -75,7 +86,7 @@ export class WatchedRun {
     return upToMissing((await block).slice(from - start))
   }
 
-  /** Ends the reads. In an outage their repeats would keep the process alive. */
+  /** Aborts the pending reads. During an outage of the store, their retries would otherwise keep the process alive. */
   close(): void {
     this.#closing.abort()
   }
@@ -87,7 +98,7 @@ export class WatchedRun {
     return this.#polling
   }
 
-  /** One call reads the record and the next parts. */
+  /** Reads the record and the next history parts in one call. */
   async #readChanges(): Promise<Poll> {
     const last = this.#last
     const from = last?.nextPart ?? 0
@@ -136,7 +147,10 @@ export class WatchedRun {
   }
 }
 
-/** A restart changes the tag. Otherwise the cache would go on showing the parts that the restart deletes. */
+/**
+ * The cache key of a part. It includes the run's tag, which a restart changes, so that the cache does not keep serving
+ * parts that the restart deletes.
+ */
 function keyOf({ tag }: RunRecord, part: number): string {
   return `${tag}/${part}`
 }

@@ -1,5 +1,6 @@
 /**
- * The answers of `run.changed`. The history records the first answer for each name, and that answer holds for the whole run.
+ * Implements `run.changed()` and `run.retire()` for one replay. The first result for each name is recorded in the
+ * history, and applies for the rest of the run. `runs/fit.ts` uses `mismatch` to detect code of the wrong version.
  */
 import { describeValue } from '../../contract/errors/errors.ts'
 import { type Changed, NEVER } from '../stored/events.ts'
@@ -12,13 +13,17 @@ export class Changes {
   readonly #retired = new Set<string>()
   #newEvents: Changed[] = []
 
-  /** `earlier` has the answers that the same code gets before each retry of the run. */
+  /** `earlier` has the results that the same code gets when it replays the passes before each retry of the run. */
   constructor(history: History, earlier: readonly Changes[]) {
     this.history = history
     this.earlier = earlier
   }
 
-  /** `position` is that of the last event which the function has got. Code that has continued from there has left a later trace. */
+  /**
+   * Returns the result of `run.changed(name)`. `position` is the history position of the last event that the function
+   * has received. If a step or an undo was recorded after that position, old code has already passed this call, and the
+   * result is `false`.
+   */
   answer(name: string, position: number): boolean {
     const recorded = this.history.changes.get(name)
     const isNew = recorded
@@ -28,13 +33,19 @@ export class Changes {
     return isNew
   }
 
-  /** The event binds no worker. It is for the workers that still ask for the change. */
+  /**
+   * Records the change as taken, for workers whose code still calls `run.changed(name)`. The event is not binding, so
+   * code without either call can also continue the run.
+   */
   retire(name: string): void {
     this.#retired.add(name)
     this.#note(name, true, { position: 0 })
   }
 
-  /** Why this code is the wrong version for the run, if it is. Ask when the function has got all events. */
+  /**
+   * Why this code is the wrong version for the run, or `undefined` if it is not. Read it only after the function has
+   * received all events.
+   */
   get mismatch(): string | undefined {
     for (const { name, position, isBinding } of this.history.changes.values()) {
       if (position === NEVER && this.#retired.has(name))
@@ -49,7 +60,7 @@ export class Changes {
     return this.#newEvents.splice(0)
   }
 
-  /** Old code may have passed the call before a retry, or only after the retry. */
+  /** Whether old code has not passed this call yet, neither in the current pass nor in a pass before a retry. */
   #isUnpassed(name: string, position: number): boolean {
     return this.history.lastTrace <= position && this.earlier.every((changes) => changes.#answers.get(name) !== false)
   }

@@ -1,34 +1,40 @@
 /**
- * Follows the promises that the function of a workflow makes, by promise hooks that are on only while such a function runs.
+ * Tracks the promises that a workflow function creates, using V8 promise hooks that are enabled only while such a
+ * function runs. `replay.ts` runs the function through it.
  *
- * A function may start two branches, and await the second only after the first. If the second fails meanwhile, its promise has no
- * handler, perhaps for days, and Node would end the process. So each promise of the function gets a handler here.
+ * The main purpose is to prevent unhandled rejections. A function may start two branches, and await the second only
+ * after the first. If the second fails meanwhile, its promise has no handler, perhaps for days, and Node would
+ * terminate the process. So each promise of the function gets a handler here. `taken-values.ts` also uses the hooks, to
+ * see whether a value is used.
  *
- * Other code runs between the promises of the function. A promise belongs to the function if the function's first call has made
- * it, or the handler of another promise of the function. All other promises stay as they are.
+ * Other code runs in between, and its promises are left alone. A promise belongs to the function if it was created
+ * during the function's initial call, or in the handler of another of its promises.
  */
 import v8 from 'node:v8'
 import { isCalledByRace } from './stack.ts'
 
 const MAX_REJECTIONS = 1_000
 
-/** One promise of a function. A `then` and an `await` each make a promise, which stands for their handler. */
+/**
+ * The tracking data of one promise of a workflow function. Each `then` and each `await` creates a promise, which
+ * represents its handler.
+ */
 export interface Link {
   readonly owner: FunctionPromises
   hasHandler: boolean
   isGuarded: boolean
-  /** Its handler has called a step. */
+  /** The promise's handler has called a step. */
   hasCalled: boolean
-  /** It stands for a member of `Promise.race` or `Promise.any`. */
+  /** The promise was created by `Promise.race` or `Promise.any` for one of its members. */
   isInRace: boolean
-  /** The promises to which its value goes. Only noted while the owner `followsValues`. */
+  /** The promises that receive this promise's value. Recorded only while the owner has `followsValues` set. */
   next: Link[] | undefined
 }
 
 const LINK = Symbol('millrace.link')
 type Linked = Promise<unknown> & { [LINK]?: Link }
 
-/** The promise whose handler is at work, if the promise belongs to a function. */
+/** The promise whose handler is currently running, if that promise belongs to a workflow function. */
 let current: Link | undefined
 let made: Linked[] = []
 let settled: Linked[] = []
@@ -66,7 +72,9 @@ export class FunctionPromises {
   followsValues = false
   readonly #rejections = new Map<Link, unknown>()
 
-  /** Calls `push`, which lets the function continue and must not throw. Resolves when the function waits again. */
+  /**
+   * Calls `push`, which resumes the workflow function and must not throw. Resolves when the function is waiting again.
+   */
   async run(push: () => void): Promise<void> {
     if (functionsAtWork++ === 0) stopHooks = startHooks()
     current = newLink(this)
@@ -78,7 +86,7 @@ export class FunctionPromises {
     })
   }
 
-  /** Notes from now on where the value of a promise goes. Returns `undefined` in a runtime without hooks. */
+  /** Starts to record where a promise's value goes. Returns `undefined` in a runtime without promise hooks. */
   follow(promise: Linked): Link | undefined {
     const link = promise[LINK]
     if (link) link.next = undefined
@@ -93,13 +101,13 @@ export class FunctionPromises {
     if (!link.hasHandler && this.#rejections.size < MAX_REJECTIONS) this.#rejections.set(link, error)
   }
 
-  /** The errors of the branches that the function has not awaited. */
+  /** The errors of the rejected promises that the workflow function has not awaited. */
   get unhandledErrors(): Set<unknown> {
     return new Set([...this.#rejections].filter(([link]) => !link.hasHandler).map(([, error]) => error))
   }
 }
 
-/** Whether the value of a settled promise has reached any code but a race that was over. */
+/** Whether a settled promise's value has reached any code, other than a `Promise.race` that was already decided. */
 export function isValueUsed({ next }: Link): boolean {
   const reached = new Set(next)
   for (const link of reached) {
@@ -110,8 +118,8 @@ export function isValueUsed({ next }: Link): boolean {
 }
 
 /**
- * Node runs a tick that a promise has planned only when no promise has work left. `inTick` runs then, before Node looks for
- * unhandled rejections.
+ * Resolves when the microtask queue is empty. It relies on Node running a `nextTick` callback from a microtask only
+ * after all other microtasks. `inTick` runs at that moment, before Node checks for unhandled rejections.
  */
 export async function promisesSettled(inTick?: () => void): Promise<void> {
   await undefined
@@ -122,14 +130,17 @@ function startHooks(): (() => void) | undefined {
   try {
     return v8.promiseHooks.createHook(HOOKS) as () => void
   } catch {
-    // Bun has no such hooks.
+    // Bun has no promise hooks.
     return undefined
   }
 }
 
 /**
- * A pending promise with a handler gets no second one, which would cut the async stack of its function. A settled one always
- * does, because an `await` of a plain value looks like a handler of its own function's promise.
+ * Adds a rejection handler to the function's new and newly settled promises.
+ *
+ * A pending promise that already has a handler is skipped, because a second handler would cut off the function's async
+ * stack trace. A settled promise is never skipped, because `hasHandler` can be wrong: an `await` of a plain value looks
+ * like a handler of the enclosing function's promise.
  */
 function guardPromises(): void {
   const promises = [...made.filter((promise) => !promise[LINK]?.hasHandler), ...settled]

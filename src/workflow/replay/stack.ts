@@ -1,11 +1,13 @@
 /**
- * Reads the call stack, whichever limit and format the application has chosen for its errors.
+ * Reads and compares call sites from V8 stack traces. After a retry, call sites identify which call corresponds to an
+ * earlier step or UUID. `promises.ts` also uses the stack to recognise `Promise.race`. The application's
+ * `Error.stackTraceLimit` and `prepareStackTrace` are overridden during each read.
  */
 
 const MAX_CALL_SITE_FRAMES = 50
 const FRAMES_TO_RACE = 7
 
-/** Where in the code a call stands: its frames, the innermost first. Call sites compare only within one process. */
+/** The stack frames of a call, innermost first. Call sites can be compared only within one process. */
 export type CallSite = readonly Frame[]
 
 interface Frame {
@@ -25,7 +27,7 @@ function readStack(maxFrames: number): NodeJS.CallSite[] {
   return Array.isArray(stack) ? stack : []
 }
 
-/** Whether `Promise.race` or `Promise.any` has called the `then` for which a promise hook is at work. */
+/** Whether the `then` call that triggered the current promise hook was made by `Promise.race` or `Promise.any`. */
 export function isCalledByRace(): boolean {
   return readStack(FRAMES_TO_RACE).some(
     (frame) => !frame.isAsync() && !frame.getLineNumber() && ['race', 'any'].includes(frame.getFunctionName() ?? ''),
@@ -42,7 +44,10 @@ export function readCallSite(): CallSite {
     }))
 }
 
-/** An earlier `await` cuts a stack short, or turns its outer frames into async ones. So only the frames before that count. */
+/**
+ * Whether two calls come from the same place in the code. An earlier `await` truncates a stack, or turns its outer
+ * frames into async frames. So the comparison stops where the two stacks differ in that way.
+ */
 export function isSameCallSite(one: CallSite, other: CallSite): boolean {
   for (const [depth, { at, isAsync }] of one.entries()) {
     if (other[depth]?.isAsync !== isAsync) return true

@@ -1,5 +1,7 @@
 /**
- * Finds the values that a wait has taken, and that the function never sees: the wait has lost a race, or no code awaits it.
+ * Finds sent values that a wait has consumed, but that the workflow function never uses, because the wait lost a
+ * `Promise.race` or is never awaited. `runs/leftovers.ts` warns about them, because such a value would otherwise be
+ * lost silently.
  */
 import { valueNamesOf } from '../stored/step.ts'
 import type { Call } from './calls.ts'
@@ -29,7 +31,7 @@ export class TakenValues {
     for (const name of valueNamesOf(call)) this.#latestByValueName.set(name, call.name)
   }
 
-  /** Call it when the function has got the end of a step. */
+  /** Call it after the outcome of a step has been delivered to the function. */
   onEnd(step: string, valueId: string | undefined): void {
     const wait = this.#waits.get(step)
     if (!wait) return
@@ -37,7 +39,10 @@ export class TakenValues {
     else wait.valueId = valueId
   }
 
-  /** Returns the id of each such value once. While the function continues, it may come back to a wait that it has not replaced. */
+  /**
+   * Returns the ids of the values that were never used, each only once. While the function is running it may still
+   * await an old wait, so a value counts as unused only after a newer wait with that name has replaced it.
+   */
   takeIgnored(hasFunctionEnded: boolean): string[] {
     const ids: string[] = []
     for (const [step, { call, link, valueId }] of this.#waits) {

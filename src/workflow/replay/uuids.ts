@@ -32,9 +32,9 @@ interface Draw {
 
 export class Uuids {
   readonly draws: Draw[] = []
-  /** The function has got a UUID that it must not use. */
+  /** The function has received a UUID that turned out to be wrong, so this replay must be discarded. */
   hasGuessedWrong = false
-  /** A list of UUIDs has another length than before the retry, so none of its UUIDs could be matched. */
+  /** A list of UUIDs has a different length than before the retry, so none of its UUIDs could be matched. */
   isInDoubt = false
   readonly #settled: readonly Draw[]
   /** The passes before this one that have begun steps after their failure. */
@@ -43,7 +43,10 @@ export class Uuids {
   readonly #unmatched = new Map<string, Set<Draw>>()
   readonly #ownerless: Draw[] = []
 
-  /** `earlier` is empty if the seeds are only counted. `settled` has the draws of a replay of this pass that has guessed wrong. */
+  /**
+   * `earlier` has the UUIDs of earlier passes, and is empty if seeds are simply counted. `settled` has the corrected
+   * draws from a replay of this pass that guessed wrong.
+   */
   constructor(earlier: readonly Uuids[], settled: readonly Draw[] = []) {
     this.#settled = settled
     this.#earlier = earlier
@@ -63,8 +66,9 @@ export class Uuids {
   }
 
   /**
-   * Checks the guesses of the draws that precede a call. `owner` is empty at the end of the function. A step that `repeats` may have
-   * one name in all rounds of a loop, so only the cause can identify its draws.
+   * Assigns the draws since the last step call to `owner`, and checks their guesses. `owner` is empty at the end of the
+   * function. A step that `repeats` may have the same name in every iteration of a loop, so only the cause can identify
+   * its draws.
    */
   assignTo(owner: string, cause = '', repeats = false): void {
     const originOf = (draw: Draw): string => [draw.cause, ...draw.site.map(({ at }) => at)].join()
@@ -85,7 +89,10 @@ export class Uuids {
     this.hasGuessedWrong = true
   }
 
-  /** A new seed is the plain count wherever that is free, because a worker of 0.19.0 only counts. */
+  /**
+   * Returns the seed of the matched draw, or else a new seed. A new seed is the plain count unless an earlier pass has
+   * used that count, because a worker of 0.19.0 only counts.
+   */
   #seedOf(index: number, match: Draw | undefined): string {
     const isTaken = this.#earlier.some(({ draws }) => index < draws.length)
     return match?.seed ?? (isTaken ? `${index}.${this.#earlier.length}` : `${index}`)

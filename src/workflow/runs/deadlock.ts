@@ -1,8 +1,9 @@
 /**
- * Finds a queued run that the place of a run holds back, although that run waits for it.
+ * Detects a deadlock over concurrency slots: a run holds a slot while it waits, directly or indirectly, for a queued
+ * run that needs that slot. `lending.ts` then makes the holder give up its slot.
  *
- * A run waits for its children, and a queued run waits for the runs whose places hold it back. The search follows both, through
- * all workflows.
+ * A run waits for its children, and a queued run waits for the runs that hold the slots it needs. The search follows
+ * both kinds of edge, across all workflows.
  */
 import { json } from '../../contract/codecs/codec.ts'
 import type { WholeDriver } from '../../contract/driver/whole-driver.ts'
@@ -11,17 +12,26 @@ import { oldestOpen } from '../steps/checks.ts'
 import { Ids, type Read, type RunRecord } from '../stored/record.ts'
 import { turnsQueueOf } from '../turns.ts'
 
-/** In a circle, all runs with a place wait. So a few of them show the circle. */
+/**
+ * How many slot holders the search follows. In a deadlock all holders are waiting, so a sample is enough to find the
+ * cycle.
+ */
 const PLACES_SEARCHED = 25
 
 export interface FoundRun {
   readonly id: string
   readonly record: RunRecord
-  /** The run is no descendant. It belongs to another run, whose place holds back a descendant. */
+  /**
+   * The found run is not a descendant of the searching run. It was reached through another run, whose slot a descendant
+   * needs.
+   */
   readonly isInCircle?: boolean
 }
 
-/** The limit that keeps a run of this workflow from a place, if a free place would lift that limit. */
+/**
+ * Returns the concurrency limit that keeps a run queued. Returns `undefined` if the run is not queued, or if freeing a
+ * slot would not help it, as with a rate limit.
+ */
 async function limitOf(
   activation: Activation,
   queue: string,
@@ -35,7 +45,7 @@ async function limitOf(
     : undefined
 }
 
-/** Whether the place of the activation's run holds back another run of its workflow. */
+/** Whether the activation's run holds a concurrency slot that `other`, a run of the same workflow, is waiting for. */
 export async function holdsBack(activation: Activation, other: RunRecord): Promise<boolean> {
   const limit = await limitOf(activation, activation.host.records.name, other)
   return limit === 'maxClaimed' || (limit === 'perKey' && other.key === activation.record.key)
@@ -75,14 +85,14 @@ export function findHeldRun(activation: Activation): Promise<FoundRun | undefine
   return searchChildren(own, activation.run, activation.record)
 }
 
-/** Some of the runs whose places hold a run back. */
+/** Resolves to the ids of some runs that hold the concurrency slots which `queued` is waiting for. */
 async function holdersOf(activation: Activation, queue: string, queued: RunRecord): Promise<string[]> {
   const limit = await limitOf(activation, queue, queued)
   if (!limit) return []
   const onTickets = <R>(verb: (driver: WholeDriver) => Promise<R>) => call(activation, turnsQueueOf(queue), verb)
   const { items } = await onTickets((driver) => driver.list('claimed', { limit: PLACES_SEARCHED }))
   const tickets = items.filter(({ key }) => limit === 'maxClaimed' || key === queued.key).map(({ bytes }) => bytes)
-  // A listing cannot choose a key, but the store names one holder of the key.
+  // The listing cannot filter by key, and may miss this key's holders. But `inspect` names one of them in `blockedBy`.
   const waiting = await onTickets((driver) => driver.inspect(queued.turn?.ticket as string))
   const blocker = waiting?.state === 'ready' ? waiting.blockedBy : undefined
   const named = blocker === undefined ? [] : await onTickets((driver) => driver.read([blocker]))

@@ -1,5 +1,7 @@
 /**
- * Decides whether the code of this worker can take a run on, and whether a cancelled run may end without such code.
+ * Checks whether this worker's workflow function matches a run's stored history. If it does not, `advance.ts` blocks
+ * the run. This file also decides whether a cancelled run may end without a matching function, which means without its
+ * undos.
  */
 import { describeValue } from '../../contract/errors/errors.ts'
 import type { Replay } from '../replay/replay.ts'
@@ -9,11 +11,17 @@ import { hasEffects } from '../stored/step.ts'
 
 export interface Misfit {
   readonly error: unknown
-  /** The code is on the other side of a `run.changed`, so even its undos are wrong for the run. */
+  /**
+   * The code and the run are on different sides of a `run.changed`, so even the undos that the code registers are wrong
+   * for this run.
+   */
   readonly isOtherVersion?: true
 }
 
-/** Why the function has not got the history as it was written. */
+/**
+ * Returns why the function could not be replayed correctly: the history is damaged, a value cannot be decoded, or a
+ * `run.changed` does not match.
+ */
 export function misfitOfHistory({ id, history, unreadable, changes }: Replay): Misfit | undefined {
   if (history.isDamaged)
     return { error: new Error(`a part of the history of run ${describeValue(id)} was deleted from the store`) }
@@ -26,7 +34,9 @@ export function misfitOfHistory({ id, history, unreadable, changes }: Replay): M
   }
 }
 
-/** Names the first step of the run that the function does not call. */
+/**
+ * Returns an error that names the first stored step which the workflow function did not call, if there is such a step.
+ */
 export function misfitOfSteps(replay: Replay, { steps }: RunRecord): Misfit | undefined {
   const { id, end } = replay
   const unreached = replay.unreached[0] ?? steps.find((step) => !replay.callOf(step))?.name
@@ -38,8 +48,11 @@ export function misfitOfSteps(replay: Replay, { steps }: RunRecord): Misfit | un
 }
 
 /**
- * Only the function knows the undos, and only a person may skip them. In a rolling deploy any cancel may meet the other version,
- * so there the person must cancel a second time.
+ * Whether a cancelled run may end although its workflow function is unusable. That can skip undos, which only the
+ * function knows. So it requires a cancel by a user, unless there is nothing to undo.
+ *
+ * During a rolling deploy, any cancel may happen to reach a worker of the other version. With `isOtherVersion`, the
+ * user must therefore cancel a second time.
  */
 export function mayEndWithoutFunction(record: RunRecord, history: History, isOtherVersion = false): boolean {
   if (record.cancelReason === undefined) return false
@@ -47,7 +60,10 @@ export function mayEndWithoutFunction(record: RunRecord, history: History, isOth
   return isWanted || hasNothingToUndo(record, history)
 }
 
-/** The function has gone on after each effect, and has named no undo. */
+/**
+ * Whether the run certainly has no undo: none is registered, and the function has already continued past every step
+ * with side effects, so none can be about to be registered.
+ */
 function hasNothingToUndo({ steps }: RunRecord, { undos, replayEvents, lastBegin }: History): boolean {
   const unseen = replayEvents.flatMap((event) =>
     event.type === 'ended' && event.position > lastBegin ? event.step : [],

@@ -1,13 +1,18 @@
 /**
- * Decides whether a run that only waits steps aside. With `whenWaiting: 'keep'` it does so only for a run that it waits for, and
- * that its own place holds back. No new run may get the place meanwhile, so the tickets pass it on:
+ * Decides whether a run that is only waiting should *step aside*, which means giving up its concurrency slot (its
+ * *place*). `handler.ts` calls it at the end of an activation. It prevents a parent from holding the very slot that its
+ * child needs.
  *
- *   1. One ack puts the ticket of the child before all others, and gives up the ticket of the parent.
- *   2. The child ends. It frees its place by a message to the parent, which stands behind its report (`leavePlace`).
- *   3. So the parent has put the ticket of its next child first, or a new ticket of its own, before the place is free.
+ * With `whenWaiting: 'keep'`, a run steps aside only for a run that it waits for, and that needs its slot. No new run
+ * may take the slot in between, so the slot is passed on through the order of the tickets:
  *
- * Such a child is an *heir*: its place keeps the same runs out as that of its parent. A parent that steps aside for any other run
- * queues again at once, and then its ticket keeps the new runs of its key out.
+ * 1. One ack moves the child's ticket before all others, and gives up the parent's ticket.
+ * 2. When the child ends, it frees its slot through a message to the parent, which is queued behind its report
+ *    (`leavePlace`).
+ * 3. So before the slot is free, the parent has moved its next child's ticket to the front, or a new ticket of its own.
+ *
+ * A child is an *heir* if its slot excludes the same runs as the parent's slot. A parent that steps aside for a run
+ * that is not an heir queues again immediately, so that its ticket keeps the new runs of its key out.
  */
 import type { Activation } from '../activation/activation.ts'
 import { unreported } from '../steps/checks.ts'
@@ -18,13 +23,16 @@ import { passedPlaceMessage } from '../turns.ts'
 import { type FoundRun, findHeldRun, holdsBack } from './deadlock.ts'
 import { isUnderWay, leavePlace, queueUp } from './places.ts'
 
-/** When a run with a place first searches for a circle of waits. */
+/** The delay before a run that has started children first searches for a deadlock. */
 const FIRST_CHECK_MS = 1_000
-/** A record may have a megabyte. */
+/** Children are read in small batches, because each record can be as large as a megabyte. */
 const CHILDREN_PER_READ = 10
 const CHILDREN_SEARCHED = 1_000
 
-/** Call it at the end of each activation of a run that takes turns. With `isThorough` it searches beyond the oldest children. */
+/**
+ * Gives up or passes on the run's concurrency slot if necessary. Call it at the end of each activation of a run that
+ * uses tickets. With `isThorough`, it searches more children, and also looks for indirect deadlocks.
+ */
 export async function passPlaceOn(activation: Activation, isThorough: boolean): Promise<void> {
   const { record, host, openSteps, sentTo } = activation
   const children = openSteps.filter(hasChildren)
@@ -50,7 +58,10 @@ async function stepAsideIfNeeded(activation: Activation, isThorough: boolean): P
   if (other) await stepAsideFor(activation, other, guardsKey(activation))
 }
 
-/** Also finds an heir that has stepped aside, because a run below that heir needs a place. */
+/**
+ * Finds a child that needs this run's slot. Also returns an heir that has itself stepped aside, because one of that
+ * heir's descendants needs a slot.
+ */
 async function findHeldChild(activation: Activation, max: number): Promise<FoundRun | undefined> {
   const freeKeys = new Set<string | undefined>()
   let hasLent = false
@@ -58,7 +69,8 @@ async function findHeldChild(activation: Activation, max: number): Promise<Found
     const { record } = child
     const isItsHeir = isHeir(activation, record)
     if (isItsHeir && isAside(record)) return child
-    // Otherwise a parent that queues again would get each place that falls free, and pass it on to its own children.
+    // Lend to a child that is not an heir only if no earlier child is active. Otherwise the parent, which queues again,
+    // would get every slot that becomes free, and pass each to its own children.
     const mayLend = isItsHeir || !hasLent
     if (mayLend && waitsForPlace(record) && !freeKeys.has(record.key)) {
       if (await holdsBack(activation, record)) return child
@@ -78,7 +90,10 @@ async function stepAsideFor(activation: Activation, held: FoundRun, mustQueue: b
     activation.warn('place-lent', { run: activation.run, other: held.id, key })
 }
 
-/** For a run that has stepped aside, and has no ticket. */
+/**
+ * Decides who gets the slot next: one of the run's children, or the run itself. Call it for a run that has stepped
+ * aside and has no ticket.
+ */
 async function chooseNextHolder(activation: Activation): Promise<void> {
   const { host, openSteps, context } = activation
   await host.turns.queue.refreshSettings(context.signal)
@@ -93,7 +108,10 @@ async function chooseNextHolder(activation: Activation): Promise<void> {
   if (guardsKey(activation) || !mayHaveDescendants) queueUp(activation, 0)
 }
 
-/** A ticket that is first already keeps its position. Otherwise parents could push each other's children back for ever. */
+/**
+ * Moves a run's ticket to the front of the queue. A ticket that was already moved keeps its position, because otherwise
+ * parents could push each other's children back for ever.
+ */
 async function putFirst(activation: Activation, { id, record }: FoundRun): Promise<void> {
   const { queue } = activation.host.turns
   const message = passedPlaceMessage(id, record)
@@ -102,7 +120,7 @@ async function putFirst(activation: Activation, { id, record }: FoundRun): Promi
     activation.carry({ queue: queue.name, message: { ...message, ifExists: 'replace' } })
 }
 
-/** Yields the open children in the run's own workflow, among the `max` oldest of each step. */
+/** Yields the run's open children that belong to the same workflow, from among the `max` oldest of each step. */
 async function* childrenOf(activation: Activation, max: number): AsyncGenerator<FoundRun, undefined> {
   const { openSteps, host } = activation
   for (const step of openSteps.filter((each) => hasChildren(each) && each.queue === host.records.name)) {
@@ -119,7 +137,7 @@ function isHeir(activation: Activation, child: RunRecord): boolean {
   return child.key === activation.record.key || !guardsKey(activation)
 }
 
-/** Whether the place of the run counts for a limit of its key. */
+/** Whether the run's slot counts towards a per-key concurrency limit. */
 function guardsKey({ record, host }: Activation): boolean {
   return record.key !== undefined && host.turns.hasKeyLimit
 }

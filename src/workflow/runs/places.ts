@@ -1,12 +1,14 @@
 /**
- * Lets a run wait for its delay and for its turn. `../turns.ts` explains tickets and places, and `record.turn` has the state:
+ * Gets and frees a run's *place*, its concurrency slot under the workflow's limits, and makes a new run wait for its
+ * start delay. The other files of this folder call it during an activation. `../turns.ts` explains tickets. The state
+ * is in `record.turn`:
  *
  *     no ticket ──the run needs a place──▶ queued ──an offer──▶ has a place
  *         ▲                                  │                      │
  *         └───────the run ends, restarts or steps aside─────────────┘
  *
- * The run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So a crash
- * between the two never lets a run work without a place. `lending.ts` decides when a run steps aside.
+ * A run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So even
+ * after a crash, a run never works without a place. `lending.ts` decides when a run temporarily gives up its place.
  */
 import type { CarriedMessage } from '../../contract/driver/driver.ts'
 import { partsOfStep, WORKFLOW } from '../../contract/reserved/names.ts'
@@ -20,14 +22,14 @@ import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.t
 import { hasEffects } from '../stored/step.ts'
 import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.ts'
 
-/** A waiting run wakes so often. It then replaces a deleted ticket. */
+/** How often a queued run wakes up by itself, in order to replace its ticket if that was deleted. */
 export const RECHECK_MS = 3_600_000
 
 export function wantsTicket(record: RunRecord | undefined, { ticket }: Offer): boolean {
   return record?.turn?.ticket === ticket && !record.end
 }
 
-/** Returns whether a run that has not begun may do so now. Otherwise makes it wait. */
+/** Returns whether a run that has not begun may begin now. If not, queues the run or schedules the end of its delay. */
 export function mayBegin(activation: Activation): boolean {
   const { record, editor, host, now } = activation
   const delayMs = Math.max(0, (record.beginsAt ?? now) - now)
@@ -38,7 +40,10 @@ export function mayBegin(activation: Activation): boolean {
   return false
 }
 
-/** Returns whether the steps of these calls may begin now. Otherwise queues the run. */
+/**
+ * Returns whether the run may begin these steps now. If it first needs a concurrency slot, queues the run and returns
+ * `false`.
+ */
 export function mayBeginSteps(activation: Activation, calls: readonly Call[]): boolean {
   const { record, editor, host, now } = activation
   if (!record.turn || record.turn.hasPlace) return true
@@ -48,35 +53,43 @@ export function mayBeginSteps(activation: Activation, calls: readonly Call[]): b
   return false
 }
 
-/** Call it only for an offer of the run's present ticket. */
+/** Accepts an offered concurrency slot. Call it only if the offer is for the run's current ticket. */
 export async function onOffer(activation: Activation, { ticket, token }: Offer): Promise<void> {
   const { record, editor, host, context } = activation
   const isHeld = token !== undefined && (await host.turns.hold(ticket, token, context))
   if (record.turn?.hasPlace) return
   if (isHeld) editor.setTurn({ ticket, hasPlace: true })
-  // The place is held, but a worker of version 0.4.0 has dropped its offer. The run needs a new ticket.
+  // An offer without a token comes from `#checkPlaces`: the ticket is claimed, but a worker of version 0.4.0 dropped
+  // the real offer. The run needs a new ticket.
   else if (token === undefined) leavePlace(activation, record.turn?.isUnderWay)
   else return
-  // The place may be the last one, so the parent now holds back the next child.
+  // This run may have taken the last free slot, so the parent must check whether its own slot now blocks the next
+  // child.
   wakeParent(activation)
   activation.mustReplay = true
-  // The closures take their lane in this activation, so the worker knows its room before it makes the next offer.
+  // Start the callbacks from this activation, so that the worker knows its remaining capacity before it makes the next
+  // offer.
   activation.closureMode = 'background'
 }
 
-/** Gives up the ticket of the run. The offer finds the ticket unwanted, and frees it. */
+/**
+ * Gives up the run's ticket. An ack cannot delete the ticket, so it stores an offer for it. The handler of that offer
+ * sees that the ticket is unwanted, and frees it.
+ */
 export function leavePlace(activation: Activation, stepsAside?: true): void {
   const { record, editor, host, run } = activation
   const ticket = record.turn?.ticket
-  // The place may be that of the parent, which must choose the next holder first.
+  // The slot may have been lent by the parent. So send the offer to the parent, which chooses the next holder before
+  // the slot is freed.
   const to = (stepsAside ? undefined : parentOf(host, record)?.run) ?? run
   if (ticket !== undefined) activation.carry({ queue: host.records.name, message: offerMessage(to, { ticket }) })
   if (record.turn || host.turns.isOn) editor.setTurn({ isUnderWay: stepsAside })
 }
 
 /**
- * Frees a ticket that its run does not want. The ticket of a child may carry the place of an ancestor, also when the child has ended
- * before its offer. So such a ticket goes up to the parent, which chooses the next holder first.
+ * Frees a ticket that its run does not want. A child's ticket may represent a slot that an ancestor has lent, even if
+ * the child ended before the offer arrived. So such a ticket is passed up to the parent, which first chooses the next
+ * holder.
  */
 export async function onUnwantedOffer(
   host: Host,
@@ -90,24 +103,27 @@ export async function onUnwantedOffer(
   return []
 }
 
-/** Whether a run has a place, or has stepped aside. */
+/** Whether a run holds a concurrency slot, or has given it up only temporarily. */
 export function isUnderWay({ turn }: RunRecord): boolean {
   return Boolean(turn?.hasPlace || turn?.isUnderWay)
 }
 
-/** The store keeps a ticket that exists, in its position. */
+/** Enqueues the run's ticket. If the ticket already exists, the store keeps it in its current position. */
 export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
   const goesFirst = record.turn?.isUnderWay && (host.whenWaiting === 'keep' || host.resumesFirst)
-  // A bound may have moved the begin.
+  // Use `runAt` only if it is still the start time. `maxDelayMs` may have made the start earlier.
   const readyAt = delayMs > 0 && record.beginsAt === record.runAt ? record.runAt : undefined
   const message = goesFirst ? passedPlaceMessage(run, record) : ticketMessage(run, record, delayMs, readyAt)
   activation.carry({ queue: host.turns.queue.name, message })
   if (delayMs === 0) wakeParent(activation)
 }
 
-/** Lets the parent look at the places of its children. The later children of a large map leave that to the reports of the first. */
+/**
+ * Wakes the parent, so that it checks whether a child needs its slot. The later children of a large map skip this,
+ * because the reports of earlier children wake the parent anyway.
+ */
 export function wakeParent(activation: Activation): void {
   const { host, record } = activation
   const parent = record.turn && host.turns.hasPlaceLimit ? parentOf(host, record) : undefined
@@ -115,7 +131,10 @@ export function wakeParent(activation: Activation): void {
     activation.carry({ queue: host.records.name, message: childQueuedMessage(parent.run) })
 }
 
-/** The step of a parent that may lend its place to this run. */
+/**
+ * Returns the parent's step if the parent can lend its slot to this run. That requires the same workflow, and
+ * `whenWaiting: 'keep'`.
+ */
 function parentOf(host: Host, record: RunRecord): { readonly run: string; readonly index: number } | undefined {
   const step = record.parent === undefined || host.whenWaiting === 'free' ? undefined : partsOfStep(record.parent)
   return step && WORKFLOW + step.workflow === host.records.name ? step : undefined

@@ -14,8 +14,8 @@ import { failuresToRetry, stepsAfter } from './retry.ts'
 const MAX_SHOWN_NAMES = 10
 
 /**
- * Rejects with an `InvalidOptionError` if a retry cannot do what the options ask for. Resolves to `'replaying'` if the run has failed
- * steps, and the retry will run no step again.
+ * Validates a retry, and rejects with an `InvalidOptionError` if it cannot do what the options ask for. Resolves to
+ * `'replaying'` if the run has failed steps, but the retry will not run any of them again.
  */
 export async function checkRetry(
   record: RunRecord,
@@ -51,10 +51,13 @@ function refusalOf(history: History, step: string, failed: string[], repeat?: re
   return `these steps began after it, so their results may depend on its failures: ${listOf(names)}. Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results`
 }
 
-/** With a misspelt name, the retry would keep the step, and the run could finish beyond repair. */
+/**
+ * Throws if a name in `repeat` matches no step that can be repeated. With a misspelt name, the retry would keep the
+ * step's old result, and the run could finish with no way to retry it again.
+ */
 function checkRepeat(history: History, repeat: readonly string[], handled: readonly string[]): void {
   const repeatable = [...stepsBehindFailures(history), ...[...history.retried.values()].filter(hasMessages)]
-  // The name may be for a child run, whose steps this history lacks.
+  // Accept any name if the retry involves child runs, because their steps are not in this history.
   if (repeatable.some(({ kind }) => kind === 'workflow')) return
   const allNames = new Set(history.allEnded.map(({ name }) => name))
   const known = repeatable.map(({ name }) => (allNames.has(withoutNumber(name)) ? withoutNumber(name) : name))

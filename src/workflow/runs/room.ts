@@ -1,7 +1,9 @@
 /**
- * Chooses the calls whose steps begin now. Each activation moves all open steps, so their number is bounded.
+ * Chooses which of the steps that the workflow function has called may begin now, for `advance.ts`. The number of open
+ * steps is limited, because each activation reads and rewrites all of them.
  *
- * Each sort of step has room of its own. Otherwise a deadline would wait behind the very steps that it must end.
+ * Work, sleeps, waits with a timeout and waits without one each have a separate limit. With a shared limit, a sleep
+ * that acts as a deadline could be queued behind the very steps that it should interrupt.
  */
 import type { Call } from '../replay/calls.ts'
 import type { Replay } from '../replay/replay.ts'
@@ -16,7 +18,8 @@ export function callsWithRoom(replay: Replay, open: readonly Step[]): Call[] {
     return room[sort] >= 0
   }
   for (const step of open) takeRoom(step)
-  // A wait whose value has come ends as it begins, so it needs no room. Each name lets one wait through.
+  // A wait whose value has already arrived ends immediately, so it may exceed the limit. Each value name lets one such
+  // wait through.
   const values = new Set([...replay.history.unread.values()].map(({ kind, name }) => `${kind} ${name}`))
   const takeValue = (call: Call): boolean => valueNamesOf(call).some((name) => values.delete(`${call.kind} ${name}`))
   return replay.unbegun().filter((call) => takeRoom(call) || takeValue(call))

@@ -1,5 +1,6 @@
 /**
- * The checked arguments of `set`, and what the store gets of them.
+ * The `Draft` class, which validates the arguments of `set`, `setWithin` and `setIn`, and builds the definition and the
+ * timetable to store. It does no I/O, so that all three methods can share it.
  */
 
 import type { Entry, PointInTime } from '../../contract/api/entry.ts'
@@ -13,7 +14,7 @@ import { slotId } from './target.ts'
 import { Timetable } from './timetable.ts'
 import { NEVER } from './timing.ts'
 
-/** Room in an ack for the cursor, the timetable and the ids. */
+/** The bytes that a timer's ack needs for the cursor, the timetable and the ids. */
 const RESERVE_BYTES = 32 * 1024
 
 interface Arguments {
@@ -26,12 +27,12 @@ interface Arguments {
 export class Draft {
   readonly name: string
   readonly recipient: Recipient
-  /** What the recipient makes the message of each slot from. */
+  /** The payload and options from which the recipient builds the schedule's message. */
   readonly entry: Entry<unknown>
   readonly #records: Records
   readonly #options: ScheduleOptions
 
-  /** `what` is the name of the method, and `owner` that of the `Schedules`. */
+  /** `what` is the name of the calling method, for error messages. `owner` is the name of the `Schedules`. */
   constructor(what: string, owner: string, records: Records, { name, to, payload, options }: Arguments) {
     const { backend, clock } = records.queue
     scheduleName(name, 'schedule name')
@@ -46,11 +47,11 @@ export class Draft {
     this.entry = { ...this.#options, id: slotId(owner, name, 0), payload }
   }
 
-  /** Throws if the schedule is too large. */
+  /** Builds the definition to store. Throws a `LimitError` if it is too large. */
   definitionWith(message: NewMessage): Definition {
     const text = JSON.stringify({ queue: this.recipient.queue.name, message: pack(message), options: this.#options })
     const size = Buffer.byteLength(text)
-    // One ack carries the definition and a message.
+    // The payload counts twice, because a timer's ack stores both the definition and a message.
     const bytes = 2 * size + RESERVE_BYTES
     const { maxBatchBytes } = this.#records.queue.backend.features
     if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)
@@ -58,7 +59,10 @@ export class Draft {
     return JSON.parse(text)
   }
 
-  /** The slots that are overdue in `before`, and the new timing from `now` on. Warns if no slot is left. */
+  /**
+   * Returns a timetable with the overdue occurrences of `before`, and the new timing from `now` on. Warns if no
+   * occurrence is left before `endAt`.
+   */
   timetableAfter(before: Schedule | undefined, now: number): Timetable {
     const { endAt } = this.#options
     const timetable = (before?.timetable ?? new Timetable([])).changedTo(timingOf(this.#options), now)

@@ -1,14 +1,18 @@
 /**
- * Decides which of the due slots are sent, and why the others are not.
+ * Applies a schedule's `missed` and `overlap` options to its due occurrences (*slots*), and returns which to send and
+ * which to skip. `timer-handler.ts` calls it when a schedule's timer fires.
  */
 import type { SlotPolicy } from './options.ts'
 import type { Timetable } from './timetable.ts'
 
-/** The slots from `firstAt` to `lastAt`, both included, get no message. */
+/** A range of occurrences that were not sent, from `firstAt` to `lastAt` inclusive. */
 export interface Skipped {
   /**
-   * `'missed'`: a later slot was due too. `'late'`: the slot was more than `lateMs` late. `'overlap'`: the last message or run
-   * had not ended.
+   * Why the occurrences were skipped:
+   *
+   * - `'missed'`: a later occurrence was also due.
+   * - `'late'`: the occurrence was more than `lateMs` late.
+   * - `'overlap'`: the schedule's previous message or run had not ended.
    */
   readonly why: 'missed' | 'late' | 'overlap'
   readonly firstAt: number
@@ -22,7 +26,7 @@ export interface Due {
 
 interface Situation {
   readonly now: number
-  /** The most slots to send. The others stay due. */
+  /** The maximum number of occurrences to send now. The others stay due. */
   readonly maxSlots: number
   readonly isBusy: () => Promise<boolean>
 }

@@ -1,39 +1,48 @@
 /**
- * A schedule as the application sees it.
+ * The public types that `schedules.list()` and `schedules.get()` return, and the function that builds them from a
+ * stored schedule.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import type { ScheduleOptions } from './options.ts'
 import type { Schedule } from './store.ts'
 import { findOverlap } from './target.ts'
 
-/** A schedule as `list` shows it. Times are epoch milliseconds by the store's clock. */
+/** A schedule as `schedules.list()` returns it. Times are epoch milliseconds by the store's clock. */
 export interface ListedSchedule {
   readonly name: string
-  /** The queue of its target. */
+  /** The name of the queue that gets the schedule's messages. */
   readonly queue: string
   readonly options: ScheduleOptions
-  /** The last slot that was sent. */
+  /** The scheduled time of the last occurrence that was sent. */
   readonly lastAt: number | undefined
-  /** The last message of `runNow`. It is not a slot. */
+  /** The last message that `runNow()` sent. It does not count as an occurrence. */
   readonly manual: { readonly queue: string; readonly id: string; readonly at: number } | undefined
-  /** The next slot. It lies in the past while it is overdue. It is `Infinity` if no slot is left before `endAt`. */
+  /**
+   * The time of the next occurrence. It is in the past if that occurrence is overdue, and `Infinity` if no occurrence
+   * is left before `endAt`.
+   */
   readonly nextAt: number
-  /** Why a worker could not send that slot: the queue is full, say. */
+  /** Why a worker could not send the next occurrence, for example because the queue is full. */
   readonly lastError: string | undefined
-  /** With `overlap: 'skip'`: the message or run that has made the schedule skip its last slot, and that has not ended yet. */
+  /**
+   * With `overlap: 'skip'`: the unfinished message or run because of which the schedule skipped its last occurrence.
+   */
   readonly skipsFor?: { readonly queue: string; readonly id: string }
-  /** When the schedule was paused. Absent if it is not. */
+  /** When the schedule was paused. Absent if it is not paused. */
   readonly pausedAt?: number
   /**
-   * No process runs `schedules.runWorker`, so the next slot will not be sent. That shows within a minute of the last worker's end.
-   * A paused or ended schedule needs no worker.
+   * `true` if no process is running `schedules.runWorker()`, so the schedule will not fire. The flag appears within a
+   * minute after the last worker exits. It is never set for a schedule that is paused or has ended.
    */
   readonly hasNoWorker?: true
 }
 
-/** A schedule as `get` shows it. */
+/** A schedule as `schedules.get()` returns it. */
 export interface ScheduleStatus extends ListedSchedule {
-  /** The next slots that lie ahead. There are fewer before `endAt`, and none during a pause. */
+  /**
+   * The times of the upcoming occurrences. The list is shorter if the schedule reaches `endAt`, and empty while the
+   * schedule is paused.
+   */
   readonly nextTimes: readonly number[]
 }
 

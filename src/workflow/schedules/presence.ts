@@ -1,20 +1,27 @@
 /**
- * Shows that schedules have a worker, and notices that a store has lost them, as a Redis without persistence does at a restart. Both
- * would otherwise look like a next slot that is far off.
+ * Detects two silent failures of schedules: that no worker is running, and that the store has lost them, as a Redis
+ * without persistence does at a restart. Both would otherwise look as if the next occurrence were merely far off.
+ * `Schedules.work` runs a `Presence`, and `list` and `get` call `hasNoWorker`.
  *
- * Each worker keeps putting off one delayed record, the *pulse*. Without a worker the pulse becomes ready and stays so, as a due timer does.
- * Decision 0081 has the reasons.
+ * As a heartbeat, each worker keeps postponing one delayed record, the *pulse*. Without a worker, the pulse becomes
+ * ready and stays unclaimed, as a due timer does. Decision 0081 has the reasons.
  */
 import { REAL_CLOCK, rarePollMs, type Timer } from '../../contract/runtime/clock.ts'
 import { PULSE, type ScheduleStore } from './store.ts'
 
 const BEAT_MS = 40_000
-/** Together with `UNTAKEN_MS`, this stays under a minute. */
+/**
+ * The delay of the pulse. Together with `UNTAKEN_MS` it is under a minute, so a missing worker is detected within a
+ * minute.
+ */
 const PULSE_MS = 50_000
-/** A live worker takes a record much sooner. */
+/**
+ * A record that has been ready for this long indicates that there is no worker. A live worker would claim it much
+ * sooner.
+ */
 const UNTAKEN_MS = 5_000
 
-/** Beats, and warns of each loss, until it is stopped. */
+/** Sends one worker's heartbeats until it is stopped, and warns each time that the store has lost the schedules. */
 export class Presence {
   readonly #store: ScheduleStore
   readonly #stopping = new AbortController()
@@ -26,7 +33,10 @@ export class Presence {
     this.#startedAt = store.records.queue.clock.now()
   }
 
-  /** Never rejects, because the worker itself reports an outage. */
+  /**
+   * Sends a heartbeat, and schedules the next. Never rejects, because the worker's consumer already reports an outage
+   * of the store.
+   */
   async beat(): Promise<void> {
     const { clock, warnings } = this.#store.records.queue
     const { signal } = this.#stopping
@@ -35,19 +45,21 @@ export class Presence {
     const delayMs = rarePollMs(clock, BEAT_MS, clock.now() - this.#startedAt)
     this.#timer?.stop()
     this.#timer = clock.after(delayMs, () => void this.beat(), { upkeep: 'poll' })
-    // A test may play years of virtual time, and no other process looks at its store.
+    // Write no pulse in virtual time. A test may simulate years, and no other process reads its store.
     const hadPulse = clock === REAL_CLOCK && (await this.#putOffPulse().catch(() => false))
     if (hadPulse && !isFirst) return
     if (await this.#store.hasLostAll(signal).catch(() => false)) warnings.warn('schedules-gone')
   }
 
-  /** Also ends a pending call, which would hold the process in an outage. */
+  /**
+   * Stops the heartbeats. Also aborts a pending call, which would keep the process alive during an outage of the store.
+   */
   stop(): void {
     this.#timer?.stop()
     this.#stopping.abort()
   }
 
-  /** Resolves to whether the store had a pulse. */
+  /** Postpones the pulse, and resolves to whether it already existed. */
   async #putOffPulse(): Promise<boolean> {
     const { records } = this.#store
     const { signal } = this.#stopping
@@ -57,7 +69,10 @@ export class Presence {
   }
 }
 
-/** Whether records are due, and no worker takes them. A pulse that is still delayed bridges the gap of a deploy. */
+/**
+ * Whether records are due, and no worker is claiming them. While the pulse is still delayed, the result is `false`, so
+ * that the short gap of a deploy raises no alarm.
+ */
 export async function hasNoWorker({ records: { queue } }: ScheduleStore): Promise<boolean> {
   const { claimed, oldestReadyAgeMs } = await queue.request((driver) => driver.stats())
   if (claimed > 0 || oldestReadyAgeMs < UNTAKEN_MS) return false

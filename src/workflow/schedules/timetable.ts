@@ -1,20 +1,22 @@
 /**
- * The slots that a schedule has yet to deal with.
+ * The `Timetable` class, which computes the occurrences (*slots*) that a schedule has not sent or skipped yet. It is
+ * stored with the schedule's timer.
  *
- * Each timing counts from its `set` to the next one. So a change keeps the slots that were overdue then, and invents none.
+ * A timetable is a list of timings, each of which applies from its `set` call until the next. So changing a schedule
+ * keeps the occurrences that were already overdue, and adds no occurrences in the past.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { NEVER, type NextSlot, slotsOf, type Timing } from './timing.ts'
 
-/** A timing, and the instant after which it counts. */
+/** A timing, and the time after which it applies. */
 export interface Period {
   readonly timing: Timing
   readonly since: number
 }
 
 /**
- * The number of timings whose overdue slots a schedule remembers, if you keep changing it while no worker runs. Older slots are never
- * sent.
+ * The number of timings whose overdue occurrences a schedule remembers, if you keep changing it while no worker runs.
+ * The occurrences of older timings are never sent.
  * @limit A schedule
  */
 const MAX_PERIODS = 16
@@ -23,26 +25,26 @@ export class Timetable {
   readonly periods: readonly Period[]
   readonly #slots: readonly NextSlot[]
 
-  /** `periods` has the oldest first. */
+  /** `periods` must be sorted oldest first. */
   constructor(periods: readonly Period[]) {
     this.periods = periods
     this.#slots = periods.map(({ timing }) => slotsOf(timing))
   }
 
-  /** The timetable in which another timing counts from `now` on. */
+  /** Returns a timetable in which `timing` applies from `now` on. */
   changedTo(timing: Timing, now: number): Timetable {
     const last = this.periods.at(-1)
     if (isDeepStrictEqual(last?.timing, timing)) return this
     return new Timetable([...this.periods, { timing, since: Math.max(now, last?.since ?? now) }].slice(-MAX_PERIODS))
   }
 
-  /** The timetable without the slots up to an instant. */
+  /** Returns a timetable without the occurrences up to and including `instant`. */
   after(instant: number): Timetable {
     const left = this.periods.filter((_, index) => this.#endOf(index) > instant)
     return new Timetable(left.map(({ timing, since }) => ({ timing, since: Math.max(since, instant) })))
   }
 
-  /** The first slot after an instant. Default: the first of all. */
+  /** Returns the first occurrence after `instant`. Without an argument, returns the earliest occurrence. */
   next(instant = Number.NEGATIVE_INFINITY): number {
     for (const [index, { since }] of this.periods.entries()) {
       const slot = (this.#slots[index] as NextSlot)(Math.max(instant, since))
@@ -51,14 +53,17 @@ export class Timetable {
     return NEVER
   }
 
-  /** The first `count` slots after an instant. */
+  /** Returns the first `count` occurrences after `instant`. */
   slotsAfter(instant: number, count: number): number[] {
     const slots: number[] = []
     for (let slot = this.next(instant); slot < NEVER && slots.length < count; slot = this.next(slot)) slots.push(slot)
     return slots
   }
 
-  /** The last slot up to an instant, which must have one. It bisects the time, because a long outage can have millions. */
+  /**
+   * Returns the latest occurrence at or before `instant`. There must be one. It uses a binary search, because after a
+   * long outage millions of occurrences may be overdue.
+   */
   last(instant: number): number {
     let slot = this.next()
     let end = Math.floor(instant)

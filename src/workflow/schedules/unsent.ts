@@ -1,6 +1,9 @@
 /**
- * Warns a process that sets a schedule and consumes its target, if no process sends that schedule. A script that only sets it may
- * well run before the workers start.
+ * Warns if the application has forgotten to run a schedule worker. `Schedules` notifies it of each `set`, and it checks
+ * later whether a worker exists.
+ *
+ * It warns only if this process also consumes the schedule's target. A script that merely sets schedules may
+ * legitimately run before the workers start.
  */
 import { setMaxListeners } from 'node:events'
 import { topicOf } from '../../contract/reserved/names.ts'
@@ -10,7 +13,10 @@ import { consumedOn } from '../../engine/store/closing.ts'
 import type { OpenQueue } from '../../engine/store/open-queue.ts'
 import type { ListedSchedule } from './listed.ts'
 
-/** The first look finds a new schedule. The second comes when the pulse of a worker that this deploy has dropped is over. */
+/**
+ * The delays before the two checks. The first detects a new schedule without a worker. The second comes after the
+ * heartbeat has expired of a worker that this deploy has removed.
+ */
 const PAUSES_MS = [10_000, 80_000]
 
 export class UnsentWatch {
@@ -29,11 +35,11 @@ export class UnsentWatch {
   onSet(name: string, target: OpenQueue<unknown>): void {
     const isNew = !this.#names.has(target)
     this.#names.set(target, name)
-    // The calls of the program report an outage or a close.
+    // Ignore errors, because the application's own calls already report an outage or a closed backend.
     if (isNew) inBackground(() => this.#watch(target)).catch(() => {})
   }
 
-  /** For good: the schedules have got their worker in this process, or are closed. */
+  /** Stops all checks permanently, because this object has started a worker or was closed. */
   stop(): void {
     this.#stopping.abort()
   }

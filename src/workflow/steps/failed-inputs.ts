@@ -16,7 +16,7 @@ const BLOCKS = 4_096
 /** The length in base64 up to which an input stays in its report. */
 const MAX_INLINE_LENGTH = 4_096
 
-/** Returns the report as the run keeps it. A large input is stored apart. */
+/** Returns the report in the form in which the run stores it. A large input is moved to a separate message. */
 export function takeInput(activation: Activation, step: Step, index: number, report: Report): Report {
   const { input = '', ...rest } = report
   if (input.length <= MAX_INLINE_LENGTH) return report
@@ -32,7 +32,7 @@ export function withFailure({ total, failedBlocks }: Step, index: number): Faile
   return { count: count + 1, bits: (BigInt(`0x${bits}`) | bit).toString(16) }
 }
 
-/** Returns the indexes from `from` on whose inputs may have failed, in rising order. */
+/** Returns the indexes of the inputs that may have failed, in ascending order, starting at `from`. */
 export function possibleFailures({ total, sent, failures, failedBlocks }: Step, from: number): number[] {
   const indexes = Array.from({ length: Math.max(0, sent - from) }, (_, at) => from + at)
   // An earlier release counts failures without marking their blocks. Then any input may have failed.

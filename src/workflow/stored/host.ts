@@ -1,5 +1,7 @@
 /**
- * The surroundings of an activation: its workflow, and its claim.
+ * The types through which an activation reaches its surroundings: `Host` for the workflow's queues and options, and
+ * `ActivationContext` for the claim on the current message. They are in this lowest layer so that every other folder
+ * can import them.
  */
 import type { Codec } from '../../contract/codecs/codec.ts'
 import { DeliveryHandle } from '../../engine/delivery/delivery.ts'
@@ -8,32 +10,41 @@ import type { OpenQueue } from '../../engine/store/open-queue.ts'
 import type { Records } from '../records.ts'
 import type { Turns } from '../turns.ts'
 
-/** The parts of a workflow that all its activations share. */
+/** The queues and options of one `Workflow` object, which all its activations share. */
 export interface Host {
   readonly records: Records
   readonly codec: Codec<unknown> | undefined
   readonly checkMs: number
   readonly keepMs: number
-  /** A run for which a retry has work to do stays beyond `keepMs`, as a dead letter does. */
+  /** A run that can be retried is kept beyond `keepMs`, like a dead letter. True unless the user has set `keepMs`. */
   readonly keepsFailed: boolean
   readonly turns: Turns
   readonly whenWaiting: 'keep' | 'free'
-  /** A run that continues after a wait comes before all new runs, and the lanes go to the runs in the order of their requests. */
+  /**
+   * A run that continues after a wait comes before all new runs, and a worker gives its concurrency slots to runs in
+   * the order in which they ask. See the option `afterWaiting`.
+   */
   readonly resumesFirst: boolean
-  /** Opens the queue of a step by its name alone, because the function may not reach that step any more. */
+  /**
+   * Opens a step's queue by its stored name. The queue object may be unavailable, because the current workflow function
+   * may no longer reach that step.
+   */
   queueNamed(name: string): OpenQueue<unknown>
 }
 
-/** The claim behind an activation. */
+/** The claim on the message that an activation is processing. */
 export interface ActivationContext {
   readonly delivery: RunDelivery
-  /** Resolves when the store has the changes of the activation. */
+  /** Resolves when the activation's ack has been stored. */
   readonly stored: Promise<void>
-  /** Ends the calls of the activation to the store when the claim is over. */
+  /** Aborts the activation's calls to the store when the claim is over. */
   readonly signal: AbortSignal
 }
 
-/** The message of an activation is a record or a report. Middleware sees the id and the headers of the run in its place. */
+/**
+ * The delivery that middleware sees for an activation. The real message is internal, such as a record or a report, so
+ * this class shows the run's id and headers instead.
+ */
 export class RunDelivery extends DeliveryHandle<undefined> {
   override readonly headers: Readonly<Record<string, string>>
   override readonly id: string = this.key ?? ''

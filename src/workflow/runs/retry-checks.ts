@@ -46,7 +46,7 @@ function refusalOf(history: History, step: string, failed: string[], repeat?: re
   const isOfLoop = (name: string) => history.allEnded.some((each) => each.name === `${name}#2` && hasEffects(each))
   const ofLoop = names.find((name) => !repeat?.includes(name) && isOfLoop(name))
   if (ofLoop !== undefined)
-    return `step ${describeValue(ofLoop)} began after it, and was called several times under that name, so a retry cannot tell which stored result belongs to which call. If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs`
+    return `step ${describeValue(ofLoop)} began after it, and several calls have that name, so a retry cannot tell which stored result belongs to which call. If all those calls may run again, name the step in "repeat". Otherwise start a new run with the failed inputs`
   if (names.length === 0 || repeat) return undefined
   return `these steps began after it, so their results may depend on its failures: ${listOf(names)}. Name the steps that must run again in "repeat", or pass an empty list (--no-repeat in the CLI) to keep all their results`
 }

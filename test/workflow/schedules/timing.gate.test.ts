@@ -50,7 +50,9 @@ describe('a pattern', () => {
     ['0 0 9 ? * 2', '0 0 9 * * 2'],
   ])('%j is refused with the pattern that keeps its times', (cron, kept) =>
     inVirtualTime(async ({ schedules, queue }) => {
-      await expect(schedules.set('report', queue, null, { cron })).rejects.toThrow(`here, write "${kept}"`)
+      await expect(schedules.set('report', queue, null, { cron })).rejects.toThrow(
+        `Millrace's meaning, write "${kept}"`,
+      )
       await schedules.set('report', queue, null, { cron: kept })
     }),
   )

@@ -39,8 +39,7 @@ async function purge(opened: OpenedQueue, options: PurgeOptions): Promise<void> 
   await (key === undefined ? purgeAll(queue, states, options) : purgeKey(queue, key, states, options))
   if (json || process.exitCode || !states.includes('dead')) return
   const routed = await describeRouted(opened, { url, purge: true, ...(key !== undefined && { key }) })
-  if (routed)
-    process.stdout.write(`\nThese dead letters were routed to another queue, so they stay.\n\n${routed}\n`)
+  if (routed) process.stdout.write(`\nThese dead letters were routed to another queue, so they stay.\n\n${routed}\n`)
 }
 
 async function purgeAll(queue: Queue, states: readonly PurgeState[], options: PurgeOptions): Promise<void> {

@@ -65,12 +65,12 @@ describe.each(Object.entries(PLACES))('in a %s', (place, setting) => {
 it.each([
   ['a probe', PLACES.backlog, 'm399', /^is delayed until its next probe/, 'retry'],
   ['a stage', PLACES.lane, 'm5', /^waits in a concurrency slot/, undefined],
-  ['busy lanes', PLACES.lane, 'm39', /^is ready, but an outage holds up/, undefined],
+  ['busy lanes', PLACES.lane, 'm39', /^is ready, but an outage is blocking/, undefined],
   [
     'the order of its key',
     { messages: 9, keyOf: byTurns, options: { perKey: { concurrency: 1 } } },
     'm8',
-    /^is ready, but an outage holds up/,
+    /^is ready, but an outage is blocking/,
     'retry',
   ],
 ])('a message behind %s is explained by the outage, which is an alarm after 5 min', (_, setting, id, reason, verb) =>

@@ -165,7 +165,9 @@ it('limits a workflow, lists and explains a queued run, and lifts the limit', as
   for (const id of ['slow', 'quick']) await order.start(id, { id, key: 'acme' })
   await expect.poll(async () => (await order.status('slow'))?.steps.length).toBe(3)
   expect((await millrace('runs', url, '--queued')).out).toMatch(/^WORKFLOW .*\norder +quick +queued +- +- +key acme\n$/)
-  expect((await millrace('why', url, 'order', 'quick')).out).toContain('Run quick is queued, because key acme is using all')
+  expect((await millrace('why', url, 'order', 'quick')).out).toContain(
+    'Run quick is queued, because key acme is using all',
+  )
   expect((await millrace('timeline', url, 'order', 'quick')).out).toContain('Key: acme\nIt is queued, because')
   expect((await millrace('status', url)).out).not.toContain('@turns')
   await configure('--per-key', 'none')

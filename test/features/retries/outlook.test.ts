@@ -13,7 +13,11 @@ import { HOUR, MINUTE } from '../../support/service-outages/kit.ts'
 it.each([
   [{}, { rule: 'default', attemptsLeft: 24 }, /^It has 24 attempts left: by default/],
   [{ maxDeliveries: 2, ttlMs: HOUR }, { rule: 'maxDeliveries', attemptsLeft: 1 }, /^It has 1 attempt left: .*maxDeliv/],
-  [{ limits: { maxLength: 9 }, ttlMs: HOUR }, { rule: 'awaited', attemptsLeft: 4 }, /^It has 4 attempts left: .*limited capacity/],
+  [
+    { limits: { maxLength: 9 }, ttlMs: HOUR },
+    { rule: 'awaited', attemptsLeft: 4 },
+    /^It has 4 attempts left: .*limited capacity/,
+  ],
   [
     { ttlMs: HOUR },
     { rule: 'ttlMs', attemptsLeft: 24, deadlineAt: expect.any(Number) },

@@ -1,17 +1,19 @@
 /**
- * Opens and closes queues, the same way for all backends.
+ * The base classes of all five backends and their drivers. `BaseBackend` tracks the open queues, disconnects when the
+ * last one closes, and delivers warnings. `BaseDriver` is the common part of the driver for one queue.
  *
- *   base-backend.ts    which queues are open, and which of them gets a warning
- *   store-driver.ts    the driver for backends whose rules run in this process: all but Redis
- *   tidying.ts         deletes the old outcomes of the queues that no process uses
- *   store-clock.ts     the clocks of memory and etcd, which follow jumps of the wall clock
- *   reply-cache.ts     answers a repeated request with the first reply
- *   hint-board.ts      sends hints to the listeners in this process
- *   sorted-list.ts     keeps messages in an order, in memory
- *   old-format.ts      the error and the warning for a store of an older release
- *   client-package.ts  loads the optional package of a backend
- *   store-url.ts       splits the URL of a store into its parts
- *   tls-files.ts       reads and checks the files for TLS that a URL names
+ * The other files of this folder are also shared by the backends:
+ *
+ *   store-driver.ts    the driver for backends that run the lifecycle rules in this process (all except Redis)
+ *   tidying.ts         deletes old outcomes in queues that no process uses
+ *   store-clock.ts     the clocks of the memory and etcd backends, which follow jumps of the wall clock
+ *   reply-cache.ts     makes retried requests idempotent, by returning the first reply
+ *   hint-board.ts      sends wake-up hints to the listeners in this process
+ *   sorted-list.ts     a sorted in-memory list
+ *   old-format.ts      the error and the warning for data that an older release has written
+ *   client-package.ts  loads the optional client package of a backend
+ *   store-url.ts       parses the URL of a store
+ *   tls-files.ts       reads and validates the TLS files that a URL names
  */
 
 import { type Observable, Subject, takeUntil, throwError } from 'rxjs'
@@ -40,18 +42,23 @@ export abstract class BaseBackend implements Backend {
   readonly #warned = new Set<string>()
   readonly #tidying = new Tidying({
     queueNames: () => this.queues(),
-    // This driver has no owner, so it does not keep the store connected.
+    // Bypass `open()`, so that this driver is not registered and does not keep the store connected.
     open: (queue) => this.createDriver(queue),
     isInUse: () => this.#owners.size > 0,
   })
   #closed: Promise<void> | undefined
-  /** Stays true during a close, while handlers may finish. */
+  /**
+   * Whether `open()` returns a usable driver. It stays `true` in the first phase of `close()`, because handlers that
+   * are still finishing may open queues.
+   */
   #takesQueues = true
 
   protected abstract createDriver(queue: string): QueueDriver & TidiedDriver
-  /** The hints of a queue. The backend listens to its store while there is a subscriber. */
+  /**
+   * Returns the wake-up hints of a queue. The backend listens to its store only while the observable has a subscriber.
+   */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
-  /** With `isFresh`, no cache may be used. */
+  /** Lists the names of the stored queues. With `isFresh`, it must bypass any cache. */
   protected abstract queueNames(isFresh?: boolean): Promise<Iterable<string>>
   protected readSpace?(): Promise<StoreSpace | undefined>
   /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */
@@ -77,12 +84,12 @@ export abstract class BaseBackend implements Backend {
     return this.#whileConnected(async () => this.readSpace?.())
   }
 
-  /** A driver calls this with each settlement. */
+  /** Starts a background cleanup of all queues in the store, if one is due. Drivers call this at each settlement. */
   tidyIfDue(): void {
     this.#tidying.beginIfDue()
   }
 
-  /** An open driver keeps the store connected until the read has ended. */
+  /** Runs `read` while a temporary driver is open, which keeps the store connected until the read has finished. */
   async #whileConnected<T>(read: () => Promise<T>): Promise<T> {
     if (this.#closed !== undefined) throw this.closedError()
     const driver = this.open('', { close: () => driver.close() })
@@ -94,8 +101,9 @@ export abstract class BaseBackend implements Backend {
   }
 
   /**
-   * Warns once in the life of the backend. The oldest open queue object takes the warning, or the process if none is open.
-   * With `queue`, only an object of that queue takes it.
+   * Emits a warning, at most once per backend for the same text. It goes to the oldest open queue object, or to
+   * `process.emitWarning` if no queue object accepts it. If `queue` is given, only objects of that queue are
+   * considered.
    */
   warn(code: WarningCode, message: string, queue?: string): void {
     const text = queue === undefined ? message : `queue ${describeValue(queue)}: ${message}`
@@ -108,7 +116,10 @@ export abstract class BaseBackend implements Backend {
     process.emitWarning(warningText(text), { type: 'MillraceWarning', code })
   }
 
-  /** Tells the objects of some queues that their calls wait for a store at work, and not for a silent one. */
+  /**
+   * Tells the open objects of the given queues that the store is busy but responding, so that they do not mistake their
+   * waiting calls for an outage.
+   */
   reportProgress(queues: ReadonlySet<string>): void {
     for (const [driver, owner] of this.#owners)
       if (queues.has((driver as unknown as BaseDriver).queue)) owner.onProgress?.()
@@ -118,7 +129,10 @@ export abstract class BaseBackend implements Backend {
     return new ClosedError(`the ${this.name} backend`)
   }
 
-  /** Closes the owners of all queues first, because they need the store to release their claims. */
+  /**
+   * Closes the backend. The queue objects are closed before the connection, because they need the store to release
+   * their claims.
+   */
   close(): Promise<void> {
     this.#closed ??= this.#close()
     return this.#closed
@@ -165,7 +179,7 @@ export abstract class BaseDriver {
     return error ? throwError(() => error) : this.backend.hintsOf(this.queue, this).pipe(takeUntil(this.#closed))
   }
 
-  /** Closes the driver. Its claims stay until their leases end. */
+  /** Closes the driver. Any claims that it still has remain in the store until their leases expire. */
   async close(): Promise<void> {
     if (!this.#isOpen) return
     this.#isOpen = false
@@ -173,7 +187,7 @@ export abstract class BaseDriver {
     await this.backend.release(this as unknown as QueueDriver)
   }
 
-  /** Throws if the store does not take a batch in one operation. Returns its size in bytes. */
+  /** Throws `LimitError` if a batch is too large for one operation of the store. Returns the batch's size in bytes. */
   protected checkBatch(batch: readonly NewMessage[]): number {
     const { maxBatch, maxBatchBytes } = this.backend.features
     const bytes = batch.reduce((sum, message) => sum + sizeOf(message), 0)

@@ -1,13 +1,16 @@
 /**
- * Loads the optional packages. A static import of a missing package would end the program before we can say what to install.
+ * Helps the backends load their optional client packages. With a static import, a missing package would crash the
+ * program before Millrace could say what to install.
  *
- * Bundlers and file tracers follow only a literal name, so each caller names its package itself.
+ * Bundlers and file tracers only follow a literal package name, so each caller supplies its own `require()` call.
  */
 import { createRequire } from 'node:module'
 import { BackendError } from '../../contract/errors/errors.ts'
 import hasCommonJs from './has-common-js.cjs'
 
-/** This file is part of a bundle that is an ES module, and so are the packages. */
+/**
+ * `true` if this code runs in an ES module bundle, where the bundled CommonJS packages lack `require` or `__dirname`.
+ */
 export const NEEDS_GLOBALS = !hasCommonJs()
 
 /** Returns the handler for a failed `require()` or `import()`. It throws, and says what to install if the package is missing. */
@@ -20,19 +23,20 @@ function explainMissing(entry: string, name: string): (cause: unknown) => never 
 }
 
 /**
- * Loads a CommonJS package at once, by the function of a `.cjs` file.
+ * Loads a CommonJS package synchronously. `load` is exported by a `.cjs` file that contains the literal `require()`,
+ * and calls `fail` if that throws.
  */
 export function clientPackage<T>(entry: string, name: string, load: (fail: (cause: unknown) => never) => T): T {
   return withCommonJsGlobals(() => load(explainMissing(entry, name)))
 }
 
 /**
- * In a bundle that is an ES module, a package has no `require` for Node's modules and no `__dirname`. So both are globals while
- * `work` runs. Everywhere else no global changes.
+ * Runs `work` with `require` and `__dirname` temporarily defined as globals. CommonJS packages need them in an ES
+ * module bundle. Outside such a bundle, no global is changed.
  */
 export function withCommonJsGlobals<T>(work: () => T): T {
   if (!NEEDS_GLOBALS) return work()
-  // Where esbuild writes CommonJS, `import.meta` is empty.
+  // Fall back to `__filename`, because `import.meta` is empty in esbuild's CommonJS output.
   const globals = { require: createRequire(import.meta.url ?? __filename), __dirname: '.' }
   const added = Object.entries(globals).filter(([key]) => !(key in globalThis))
   Object.assign(globalThis, Object.fromEntries(added))

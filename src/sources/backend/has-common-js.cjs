@@ -1,5 +1,6 @@
 /**
- * Whether a CommonJS file has its `__dirname`, and a `require` for Node's modules. In a bundle that is an ES module it may lack both.
+ * Returns whether CommonJS code has `__dirname` and can `require` Node's built-in modules. In an ES module bundle,
+ * either may be missing. `client-package.ts` uses this to decide whether to provide them as globals.
  *
  * @type {() => boolean}
  */

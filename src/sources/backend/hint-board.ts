@@ -4,7 +4,7 @@ import { ANY_ID } from '../../contract/driver/hints.ts'
 import type { Changes } from '../lifecycle/changes.ts'
 import { NEVER } from '../lifecycle/message.ts'
 
-/** Sends the changes of one queue to all listeners in this process. */
+/** Turns the changes of one queue into hints, which wake the consumers and callers that wait in this process. */
 export class HintBoard {
   readonly hints = new Subject<Hint>()
   /** Ids of messages whose outcome a caller waits for. */

@@ -1,5 +1,6 @@
 /**
- * The error and the warning for the format of an older release. `src/upgrade` converts such a store.
+ * Builds the error and the warning that a backend reports when it finds data in the format of an older release. Both
+ * tell the user to run the upgrade, which is implemented in `src/upgrade`.
  */
 import { StoreVersionError } from '../../contract/errors/errors.ts'
 import type { BaseDriver } from './base-backend.ts'
@@ -12,7 +13,10 @@ export function oldFormatError(store: string, version: number, supported: number
   return new StoreVersionError(store, version, supported, `Stop the old processes, then ${HOW_TO_UPGRADE}`)
 }
 
-/** Warns of a queue that is in use, and has data of an older format too. A refusal would stop its workers. */
+/**
+ * Warns that a queue has old-format data in addition to its current data. This is not an error, because an error would
+ * stop the queue's running workers.
+ */
 export function warnOfOldFormat({ backend, queue }: BaseDriver): void {
   const message =
     'the store also has data for this queue in the format of Millrace 0.1.0. Consumers do not get those messages until you upgrade them. ' +

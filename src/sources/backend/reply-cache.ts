@@ -1,19 +1,29 @@
+/**
+ * Makes requests idempotent within one process. The engine retries a request that has timed out, although it may have
+ * taken effect. `StoreDriver` runs such requests through this cache, so that a retry gets the original reply.
+ */
+
 import { type Caller, current } from '../../contract/driver/caller.ts'
 import { type RequestToken, tokenExpired } from '../../contract/driver/driver.ts'
 import { BackendUnavailableError } from '../../contract/errors/errors.ts'
 
 interface Execution {
   reply?: Promise<unknown>
-  /** The request has changed nothing, so a repeat has to run. */
+  /** `true` if the request failed without changing anything, so a retry must run it again. */
   isLost: boolean
   caller: Pick<Caller, 'aborted'> | undefined
-  /** The request that must run first. `null` if that request has never arrived. */
+  /**
+   * The request that must run before this one. `null` if that request never reached the cache, and `undefined` if there
+   * is no dependency.
+   */
   after: Execution | null | undefined
 }
 
 interface Session {
   floor: number
-  /** The replies to request `floor` and to those behind it. A request may have parts, each with a reply of its own. */
+  /**
+   * The replies, indexed by `seq - floor` and then by part. A request can have several parts, each with its own reply.
+   */
   replies: (Execution | undefined)[][]
 }
 
@@ -24,11 +34,11 @@ export class ReplyCache {
   readonly #sessions = new Map<string, Session>()
 
   /**
-   * Runs a request, or a part of one, and returns its reply. A repeat gets the first reply, even if the request still
-   * runs. Rejects with `TokenExpiredError` if the requester has already confirmed the reply.
+   * Runs a request, or one part of it, and returns its reply. A retry gets the same reply, even while the first call is
+   * still running. Rejects with `TokenExpiredError` if the requester has already confirmed that it received the reply.
    *
-   * With `token.after`, `run` gets a function to call right before it changes anything. That throws if the earlier request
-   * was lost.
+   * If `token.after` names an earlier request, `run` receives a `checkOrder` function. It must call that just before it
+   * changes anything. `checkOrder` throws if the earlier request was lost.
    */
   once<T>(token: RequestToken, run: (checkOrder?: () => void) => Promise<T>, part = 0): Promise<T> {
     const { replies, floor } = this.#sessionOf(token)
@@ -55,7 +65,9 @@ export class ReplyCache {
     return reply
   }
 
-  /** The session of a request, without the replies that the requester has received. */
+  /**
+   * Returns the session of a request, and discards the replies below `floor`, which the requester has already received.
+   */
   #sessionOf({ session: name, floor }: RequestToken): Session {
     let session = this.#sessions.get(name)
     if (!session) {
@@ -69,18 +81,24 @@ export class ReplyCache {
   }
 }
 
-/** Lets a kept reply hold neither its caller's queue nor a chain of earlier requests in memory. */
+/**
+ * Clears the references of a finished request, so that its cached reply does not keep the caller or a chain of earlier
+ * requests in memory.
+ */
 function unlink(execution: Execution): void {
   execution.caller = undefined
   execution.after = undefined
 }
 
-/** Throws if a request before this one was lost. A request whose caller has given up need not run, and does not count. */
+/**
+ * Throws if the request that must precede this one was lost. Earlier requests whose callers have given up are skipped,
+ * because they no longer need to run.
+ */
 function checkOrder(execution: Execution): void {
   let earlier = execution.after
   while (earlier?.caller?.aborted) earlier = earlier.after
   if (earlier !== null && !earlier?.isLost) return
-  // Set at once, because the next request may run in the same transaction.
+  // Set the flag now instead of when the promise rejects, because the next request may run in the same transaction.
   execution.isLost = true
   throw new BackendUnavailableError('an earlier request has not reached the store')
 }

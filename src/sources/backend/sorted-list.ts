@@ -4,16 +4,19 @@ export type Compare<T> = (a: T, b: T) => number
 const CAPACITY = 256
 
 /**
- * A sorted list that is cheap at both ends.
+ * A sorted list that is fast at both ends. The memory backend uses it for its indexes of messages.
  *
- * To append in order or to remove the first item needs no search. Anywhere else it costs a binary search and a short
- * move, whatever the length of the list: the items are in sorted chunks of limited size.
+ * Appending the largest item and removing the first item need no search. Any other change costs a binary search and a
+ * short array move, however long the list is, because the items are stored in sorted chunks of limited size.
  */
 export class SortedList<T> {
   readonly compare: Compare<T>
-  /** Only the single chunk of an empty list has no items. */
+  /** The sorted chunks. No chunk is empty, except the single chunk of an empty list. */
   readonly #chunks: T[][] = [[]]
-  /** How many slots at the start of the first chunk are vacant. `shift()` would move the whole chunk for each item. */
+  /**
+   * The number of removed items at the start of the first chunk. Counting them avoids `shift()`, which would move the
+   * whole chunk each time.
+   */
   #vacant = 0
   #size = 0
 
@@ -56,7 +59,10 @@ export class SortedList<T> {
     if (chunk.length === 0) this.#chunks.splice(index, 1)
   }
 
-  /** The first items for which `isBehind` holds. It must hold for all items behind the first such item. */
+  /**
+   * Returns the first `limit` items, starting at the first item for which `isBehind` is true. `isBehind` must also be
+   * true for all later items.
+   */
   first(limit: number, isBehind?: (item: T) => boolean): T[] {
     const front = this.#chunks[0] as T[]
     if (!isBehind && this.#vacant + limit <= front.length) return front.slice(this.#vacant, this.#vacant + limit)
@@ -84,7 +90,10 @@ export class SortedList<T> {
     return undefined
   }
 
-  /** The last items for which `isBefore` holds, the very last one first. Such items must stand before all others. */
+  /**
+   * Returns the last `limit` items for which `isBefore` is true, in reverse order. `isBefore` must be true for a prefix
+   * of the list only.
+   */
   fromEnd(limit: number, isBefore: (item: T) => boolean): T[] {
     this.#compact()
     const found: T[] = []
@@ -94,7 +103,7 @@ export class SortedList<T> {
     return found.slice(0, limit)
   }
 
-  /** How many items come before one that is in the list. */
+  /** Returns the index of an item that is in the list. */
   countBefore(item: T): number {
     const index = this.#chunkOf(item)
     const before = this.#chunks.slice(0, index).reduce((sum, { length }) => sum + length, 0)
@@ -110,13 +119,16 @@ export class SortedList<T> {
     this.#vacant = 0
   }
 
-  /** Closes the vacant slots. */
+  /** Removes the vacant slots from the start of the first chunk. */
   #compact(): void {
     if (this.#vacant > 0) this.#chunks[0]?.splice(0, this.#vacant)
     this.#vacant = 0
   }
 
-  /** The index of the first chunk that does not end before the item. Leaves no vacant slot, so that a search can follow. */
+  /**
+   * Returns the index of the chunk in which `item` belongs. It also compacts the first chunk, so that the caller can
+   * run a binary search on the result.
+   */
   #chunkOf(item: T): number {
     this.#compact()
     return countLeading(this.#chunks, (chunk) => this.compare(chunk.at(-1) as T, item) < 0)
@@ -127,7 +139,9 @@ export class SortedList<T> {
   }
 }
 
-/** Counts the items for which `isBefore` holds, by a binary search. They must stand before all others. */
+/**
+ * Counts the items for which `isBefore` is true, using a binary search. Those items must be at the start of the array.
+ */
 function countLeading<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
   let low = 0
   let high = items.length

@@ -1,17 +1,18 @@
 /**
- * The clocks of the stores that have none of their own: memory and etcd.
+ * Provides the time for the memory and etcd backends, whose stores have no clock of their own.
  *
- * Each is the monotonic clock, plus jumps of the wall clock. Only a jump forward shows that the host has slept, so both follow it.
- * The clock of memory never goes back. The clock of etcd does, because it must agree with those of other processes once a wrong
- * clock is corrected. Each store moves its leases by a jump, so that no live claim ends.
+ * Both clocks are the monotonic clock, corrected by jumps of the wall clock. Both follow a forward jump, because that
+ * is the only sign that the host has been suspended. The memory clock ignores a backward jump. The etcd clock follows
+ * it, because it must agree with other processes again after a wrong clock is corrected. Both backends shift their
+ * leases by each jump, so that a jump does not expire a live claim.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/runtime/clock.ts'
 
-/** If the wall clock jumps by more than this, it was set, or the host has slept. */
+/** A wall clock change larger than this counts as a jump: the clock was set, or the host was suspended. */
 export const CLOCK_TOLERANCE_MS = 1_000
 
-// Taken once, so that fake timers or a stub of `Date.now` do not look like a sleep.
+// Capture the real functions once, so that fake timers or a stubbed `Date.now` are not mistaken for a clock jump.
 const wallNow = Date.now
 const monotonicNow = performance.now.bind(performance)
 const ORIGIN = performance.timeOrigin
@@ -21,33 +22,37 @@ let jumped = 0
 let comparedAt = 0
 let lastWall = wallNow()
 
-/** The clock of memory, in epoch milliseconds. */
+/** Returns the time of the memory backend, in epoch milliseconds. */
 export function storeNow(): number {
-  // The origins differ only under the fake timers of a test runner. The stores then show their date.
+  // The two origins differ only under a test runner's fake timers. Adding the difference makes the store report the
+  // faked date.
   return readClocks(REAL_CLOCK) + (performance.timeOrigin - CLOCK_ORIGIN) + slept
 }
 
-/** How far the clock of memory has jumped, up to the last reading of either clock. */
+/** Returns the total of the memory clock's forward jumps, as of the last time that either clock was read. */
 export function sleptMs(): number {
   return slept
 }
 
-/** The clock of etcd, in epoch milliseconds. */
+/** Returns the time of the etcd backend, in epoch milliseconds. */
 export function sharedNow(clock: Clock): number {
   return sharedTimeOf(readClocks(clock))
 }
 
-/** Turns a reading of `Clock.now()` into an instant of the clock of etcd. */
+/** Converts a value of `Clock.now()` to the time of the etcd backend. */
 export function sharedTimeOf(instant: number): number {
   return instant + (performance.timeOrigin - CLOCK_ORIGIN) + jumped
 }
 
-/** The sum of the jumps of the clock of etcd, up to the last reading of either clock. A jump back is negative. */
+/**
+ * Returns the total of the etcd clock's jumps, as of the last time that either clock was read. Backward jumps count as
+ * negative.
+ */
 export function jumpedMs(): number {
   return jumped
 }
 
-/** Whether the clock of etcd has been further ahead than it is now. */
+/** Whether the etcd clock has jumped back, and is still behind its furthest forward offset. */
 export function hasGoneBack(): boolean {
   return jumped < slept
 }
@@ -55,20 +60,25 @@ export function hasGoneBack(): boolean {
 /** Returns `clock.now()`, and notes a jump of the wall clock. */
 function readClocks(clock: Clock): number {
   const now = clock.now()
-  // Once a millisecond, because an operation in memory takes little more time than to read the clocks.
+  // Check for a jump at most once per millisecond, because reading the clocks takes almost as long as an in-memory
+  // operation.
   if (Math.floor(now) === comparedAt) return now
   comparedAt = Math.floor(now)
-  // The wall clock is read first, so a pause between the two readings is no sleep.
+  // Read the wall clock first. A pause between the two readings then cannot look like a forward jump.
   const wall = wallNow()
   const aheadMs = Math.floor(wall - ORIGIN - monotonicNow())
   if (aheadMs > slept + CLOCK_TOLERANCE_MS) slept = aheadMs
-  // A test may have stopped the date before it has loaded this file. If etcd followed that date, no delay would end.
+  // Ignore a wall clock that stands still. A test may have frozen `Date` before this module was loaded, and following
+  // that date would keep delays from ever elapsing.
   if (Math.abs(aheadMs - jumped) > CLOCK_TOLERANCE_MS && wall !== lastWall) jumped = aheadMs
   lastWall = wall
   return now
 }
 
-/** As `waitAtMost`. In real time it takes no global timer, because a close must end under the fake timers of a test runner too. */
+/**
+ * Waits for `promise`, but at most `ms`. Unlike `waitAtMost`, it avoids the global timers on the real clock, so that
+ * `close()` also finishes under a test runner's fake timers.
+ */
 export async function waitInClose(clock: Clock, ms: number, promise: Promise<unknown>): Promise<void> {
   if (clock !== REAL_CLOCK) return waitAtMost(clock, ms, promise)
   const bound = new AbortController()

@@ -1,8 +1,9 @@
 /**
- * Splits the URL of a store into its parts, for the library and for the command.
+ * Parses the URL of a store, and builds the errors for invalid URLs. The backends and the CLI use it. No error shows
+ * any part of the URL, because it may contain a password.
  *
- * The platform's `URL` cannot do this. It takes no list of hosts, its errors carry the password, and it reads a password
- * with a `/` or a `#` as a host and a path. No error here shows any part of the URL.
+ * The built-in `URL` class is unsuitable: it does not accept a list of hosts, its errors include the password, and it
+ * misreads a password that contains `/` or `#` as a host and a path.
  */
 import { isIPv6 } from 'node:net'
 import { homedir } from 'node:os'
@@ -36,12 +37,18 @@ const STORES = {
 export const UNSET = 'has the word undefined in it. Is an environment variable not set?'
 export const RAW_PASSWORD = 'has a password with /, ? or # in it. Write them as %2F, %3F and %23'
 
-/** The error for a target that cannot be used. `problem` goes on from "target". */
+/**
+ * Creates the error for an invalid connection target. The message is `field` followed by `problem`, as in "target has
+ * an invalid port".
+ */
 export function badTarget(problem: string, field = 'target'): InvalidOptionError {
   return new InvalidOptionError(field, HIDDEN, '', `${field} ${problem}`)
 }
 
-/** The error for a target of a wrong kind. It shows neither text nor an object, because either may be a password. */
+/**
+ * Creates the error for a connection target of the wrong type. Strings and objects are hidden in the message, because
+ * they may contain a password.
+ */
 export function wrongKind(target: unknown, expected: string, field = 'target'): InvalidOptionError {
   if (target === 'undefined' || target === undefined || target === '') {
     const message = `${field} must be ${expected}, not ${target || 'empty'}. Is an environment variable not set?`
@@ -51,13 +58,16 @@ export function wrongKind(target: unknown, expected: string, field = 'target'): 
   return new InvalidOptionError(field, mayBeSecret ? HIDDEN : target, expected)
 }
 
-/** Takes off white space and quotes, which `.env` files and Docker's `--env-file` leave around a value. */
+/** Strips the whitespace and quotes that `.env` files and Docker's `--env-file` can leave around a value. */
 export function unwrapped(given: string | URL): string {
   const text = String(given).trim()
   return /^(["'`]).*\1$/s.test(text) ? text.slice(1, -1).trim() : text
 }
 
-/** Reads a URL. If only a comment at its end is in the way, the error says so. Docker's `--env-file` leaves one in a value. */
+/**
+ * Calls `read(text)`. If that fails only because of a trailing `# comment`, throws an error that says so. Docker's
+ * `--env-file` leaves such comments in a value.
+ */
 export function namingComment<T>(text: string, read: (text: string) => T, field?: string): T {
   try {
     return read(text)
@@ -76,7 +86,10 @@ function isReadable(text: string, read: (text: string) => unknown): boolean {
   }
 }
 
-/** The scheme in lower case, or `''`. A single letter is a drive of Windows. */
+/**
+ * Returns the scheme of a URL in lower case, or `''` if it has none. A single letter is taken for a Windows drive, not
+ * a scheme.
+ */
 export function schemeOf(text: string): string {
   return /^([a-z][a-z\d+-]{1,20}):/i.exec(text)?.[1]?.toLowerCase() ?? ''
 }
@@ -87,7 +100,9 @@ export function storeOf(url: string): keyof typeof STORES | undefined {
   return (Object.keys(STORES) as (keyof typeof STORES)[]).find((store) => STORES[store].test(scheme))
 }
 
-/** As `storeOf`, for the command. An HTTP address names an etcd server, because only `etcdBackend` accepts one. */
+/**
+ * Like `storeOf`, but for an argument of the CLI. An HTTP address means etcd, because only `etcdBackend` accepts one.
+ */
 export function storeOfOperand(operand: string): ReturnType<typeof storeOf> {
   return /^https?:\/\//i.test(unwrapped(operand)) ? 'etcd' : storeOf(operand)
 }
@@ -123,7 +138,7 @@ export function decoded(text: string, part: string, field?: string): string {
 /** Reads `host`, `host:port` or `[::1]:port`. */
 export function hostOf(text: string, field?: string): Host {
   if (/(?:^|:)undefined(?:$|:)/.test(text)) throw badTarget(UNSET, field)
-  // The first call of `isIPv6` takes milliseconds.
+  // Test for two colons first, because the first call of `isIPv6` takes several milliseconds.
   if (/:.*:/.test(text) && isIPv6(text))
     throw badTarget('has an IPv6 address without brackets. Write [ADDRESS]:PORT', field)
   const [, address, name, port = ''] = /^(?:\[([^\]]*)\]|([\p{L}\p{N}_.-]+))(?::(.*))?$/su.exec(text) ?? []
@@ -132,7 +147,7 @@ export function hostOf(text: string, field?: string): Host {
   return port === '' ? { host } : { host, port: portOf(port, field) }
 }
 
-/** The server in `HOST:PORT` or in a URL. `undefined` for any other form of address. */
+/** Extracts the address and port from `HOST:PORT` or from a URL. Returns `undefined` for any other format. */
 export function serverAddressIn(text: string): ServerAddress | undefined {
   const [, ipv6, name, port] = /^(?:\w+:\/\/)?(?:.*@)?(?:\[(.+)\]|([\w.-]+))(?::(\d+))?(?:$|[/?])/s.exec(text) ?? []
   const address = ipv6 ?? name
@@ -144,7 +159,7 @@ export function portOf(port: unknown, field?: string): number {
   throw badTarget('has an invalid port: use 1 to 65535', field)
 }
 
-/** The parameters of a query. A name may come twice only with the same value. */
+/** Parses a query string. Throws if a parameter appears twice with different values. */
 export function parametersOf(query: string): Map<string, string> {
   const parameters = new Map<string, string>()
   for (const [name, value] of new URLSearchParams(query)) {
@@ -154,34 +169,45 @@ export function parametersOf(query: string): Map<string, string> {
   return parameters
 }
 
-/** Whether a parameter of this or another client demands TLS. */
+/** Whether a URL parameter requests TLS. It also recognises the parameter names of other database clients. */
 export function asksForTls(name: string, value: string): boolean {
   const isOff = /^(?:|false|0|no|off|none|disabled?|allow|prefer)$/i.test(value)
   return !isOff && /ssl|tls|channel_?binding|^(?:ca|cert|key|encrypt|secure)$/i.test(name)
 }
 
-/** Shows no value. A name without a value may be the end of a password. */
+/**
+ * Names a URL parameter for an error message, without its value. A name that has no value is hidden too, because it may
+ * be the tail of a password.
+ */
 export function describeParameter(name: string, value: string): string {
   return value !== '' && /^[\w-]{1,40}$/.test(name) ? `the parameter ${name}` : 'a parameter'
 }
 
-/** The error for a parameter without which the backend would have no TLS, or would use the queues of another program. */
+/**
+ * Creates the error for an unsupported URL parameter that is unsafe to ignore. Ignoring it would connect without TLS,
+ * or would use another program's queues.
+ */
 export function ignoredParameter(name: string, value: string, cure: string, field?: string): InvalidOptionError {
   return badTarget(`has ${describeParameter(name, value)}, which has no effect. ${cure}`, field)
 }
 
-/** The one of `known` that a name means, in any case and with any `_` or `-`. */
+/** Finds the entry of `known` that matches `name`, ignoring case, `_` and `-`. */
 export function meantAmong(known: readonly string[], name: string): string | undefined {
   const bare = (text: string): string => text.toLowerCase().replaceAll(/[_-]/g, '')
   return known.find((each) => bare(each) === bare(name))
 }
 
-/** Expands `~/`, which a shell does only at the beginning of a word. */
+/**
+ * Expands a leading `~/` to the home directory. A shell does not expand it in the middle of an argument, such as a URL.
+ */
 export function withHome(path: string): string {
   return /^~[/\\]/.test(path) ? homedir() + path.slice(1) : path
 }
 
-/** Warns of an odd target a moment later, so that the `onWarning` of the first queue gets the warning. */
+/**
+ * Emits the warnings about a connection target in a microtask. A queue that is created right after the backend then
+ * receives them in its `onWarning`.
+ */
 export function warnOfTarget<B extends { readonly warn: Warn }>(backend: B, warnings: readonly string[]): B {
   for (const warning of warnings) queueMicrotask(() => backend.warn('MILLRACE_TARGET', warning))
   return backend

@@ -1,14 +1,19 @@
 /**
- * Deletes the old outcomes of the queues that no process uses. A queue tidies itself only during its own calls.
+ * Periodically deletes expired outcomes, history entries and dead letters in all queues of a store. Each queue normally
+ * cleans up during its own operations, so a queue that no process uses would keep that data forever.
  *
- * So a process that settles messages now and then visits each queue of its store, one call at a time. An idle process sends no call.
+ * `BaseBackend` starts a round from a settlement, when one is due. The round visits the queues one call at a time. An
+ * idle process settles nothing, and so sends no calls.
  */
 import { inBackground } from '../../contract/runtime/background.ts'
 import { REAL_CLOCK } from '../../contract/runtime/clock.ts'
 
 const MIN_PAUSE_MS = 600_000
 const MAX_PAUSE_MS = 86_400_000
-/** The pause is so many times as long as the last round. So a store with very many queues or keys gets fewer rounds. */
+/**
+ * The pause between rounds is this multiple of the last round's duration, so a store with very many queues or keys is
+ * cleaned less often.
+ */
 const PAUSE_FACTOR = 1_000
 
 export interface TidiedDriver {
@@ -20,7 +25,7 @@ export interface TidiedDriver {
 export interface TidiedStore {
   queueNames(): Promise<readonly string[]>
   open(queue: string): TidiedDriver
-  /** A round ends when the process has closed its last queue. */
+  /** Whether the process still has an open queue. A running round stops when this becomes `false`. */
   isInUse(): boolean
 }
 
@@ -36,7 +41,10 @@ export class Tidying {
     if (REAL_CLOCK.now() >= this.#dueAt) void inBackground(() => this.#round())
   }
 
-  /** Never rejects: a user may lack the right to list the queues or to use one, and the next round tries again. */
+  /**
+   * Cleans up each queue of the store once. Errors are ignored, because the store's user may lack permission to list or
+   * use a queue, and the next round tries again.
+   */
   async #round(): Promise<void> {
     const beganAt = REAL_CLOCK.now()
     this.#dueAt = Number.POSITIVE_INFINITY

@@ -1,7 +1,9 @@
 /**
- * Reads and checks the files for TLS that a URL names.
+ * Reads and validates the TLS certificate and key files that a store's URL names, so that a backend can report a bad
+ * file clearly and early.
  *
- * Node ignores an authority that it cannot read, and refuses a bad key only when a socket connects. A client reports both as an outage.
+ * Node itself ignores a CA certificate that it cannot parse, and rejects a bad key only when a socket connects. A
+ * client would report both problems as an outage of the store.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -10,7 +12,7 @@ import { badTarget, withHome } from './store-url.ts'
 type Role = 'ca' | 'cert' | 'key'
 type TlsFiles = Partial<Record<Role, Buffer>>
 
-/** The files, and the options of `tls.connect` that a caller may add to them or put in their place. */
+/** The contents of the TLS files, merged with any `tls.connect` options that the user has passed. */
 interface TlsOptions extends Partial<Record<Role, unknown>> {
   readonly passphrase?: string | undefined
   readonly rejectUnauthorized?: boolean | undefined
@@ -46,7 +48,10 @@ export function checkTlsFiles(options: TlsOptions): void {
   if (flaw) throw badTarget(flaw)
 }
 
-/** Says why one of the files cannot work, in words that go on from "the URL". `names` has the URL's parameter for each file. */
+/**
+ * Describes what is wrong with one of the TLS files, or returns `undefined` if all are valid. The text continues a
+ * sentence that starts with "the URL". `names` gives the URL parameter for each file.
+ */
 export function flawOfTlsFiles(options: TlsOptions, names?: Readonly<Record<Role, string>>): string | undefined {
   const checksServer = options.rejectUnauthorized ?? process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0'
   for (const role of ROLES) {
@@ -75,7 +80,7 @@ function flawOfKey(bytes: Buffer, { cert, passphrase = '' }: TlsOptions): string
   return "does not belong to the client's certificate"
 }
 
-/** For a file in which no block of PEM begins. */
+/** Diagnoses a file that lacks the expected PEM block: it may be empty, UTF-16 or binary. */
 function flawOfForm(text: string): string | undefined {
   if (text.trim() === '') return 'is empty'
   if (text.includes([...'BEGIN'].join('\0'))) return 'is in UTF-16. Save it as UTF-8'

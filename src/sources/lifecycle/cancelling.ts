@@ -1,5 +1,8 @@
 /**
- * Cancels a message on a condition, or together with its claim.
+ * Cancels a message with extra options: only if it is still in the state that the caller expects (`expect`), or after
+ * revoking its claim (`endsClaim`).
+ *
+ * `StoreDriver.cancelIfUnchanged` uses it, and so do cancels inside a user's own SQLite or PostgreSQL transaction.
  */
 import type { Cancel, CancelReply } from '../../contract/driver/driver.ts'
 import { cancel } from './administration.ts'
@@ -11,7 +14,8 @@ export function cancelAsAsked(queue: QueueStore, { id, expect, endsClaim }: Canc
   promoteFollowUp(queue, id)
   const message = queue.find(id)
   if (message && !message.ending && expect) {
-    // The end of a delay is no change: the message still waits.
+    // A caller that expects "delayed" without a time also accepts a message that has since become ready, because it is
+    // still waiting.
     const takesAnyWaiting = expect.state === 'delayed' && expect.at === undefined
     if (message.state === 'ready' ? !takesAnyWaiting : hasChanged(message, expect)) {
       const followUp = takesAnyWaiting && followUpOf(queue, id)

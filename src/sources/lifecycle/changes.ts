@@ -1,12 +1,20 @@
+/**
+ * Collects what one operation has changed in a queue. After the operation, the backend turns these changes into hints,
+ * which wake waiting consumers and callers that await an outcome.
+ */
+
 import { NEVER } from './message.ts'
 
 /** The changes of one operation that consumers and callers wait for. The backend publishes them after the operation. */
 export interface Changes {
-  /** Whether the operation has made a message ready. The end of a delay does not count: consumers have timers for it. */
+  /**
+   * Whether the operation has made a message ready. A delay that elapses does not set this flag, because consumers have
+   * timers for delays.
+   */
   isReady: boolean
   /** The earliest `dueAt` that this operation has set. */
   dueAt: number
-  /** Ids of claimed messages whose cancel was requested, or whose claim a retry has ended. */
+  /** Ids of claimed messages whose cancellation was requested, or whose claim was revoked by `queue.retry()`. */
   cancelled: string[]
   /** Ids of messages that ended or became dead letters. */
   ended: string[]

@@ -1,34 +1,48 @@
+/**
+ * Defines the counters that are stored with each queue, and the helpers that update them. `QueueStore` updates the
+ * counters at every state change, so `stats()` and the length limits never have to count messages.
+ */
+
 import type { Losses, Retention } from '../../contract/driver/driver.ts'
 import type { Message } from './message.ts'
 
-/** The counters that only grow, from the creation of the queue. */
+/** The cumulative counters. They only ever increase, from the creation of the queue. */
 export const TOTALS = ['enqueued', 'acked', 'forwarded', 'purged', 'expired', 'cancelled', 'dropped'] as const
 export type Total = (typeof TOTALS)[number]
-/** The totals that `stats` leaves out while they are 0. */
+/** Further cumulative counters, which `stats()` omits while they are 0. */
 export const LATE_TOTALS = ['trimmed', 'failed', 'pauses', 'endedRetries'] as const
 
 /** The counters of a queue. They are stored with it. */
 export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delayed' | 'claimed' | 'dead', number> {
-  /** The size of all ready, delayed and claimed messages, and of the ready ones alone. */
+  /** The total size of all ready, delayed and claimed messages. `readyBytes` covers only the ready messages. */
   bytes: number
   readyBytes: number
-  /** The number of the last arrival, the last claim, the last dead letter and the last ended message. `ends` skips numbers: see `weightOf`. */
+  /**
+   * Sequence numbers of the latest arrival, claim (`fence`), dead letter (`deaths`) and finished message (`ends`).
+   * `ends` skips numbers after a large result: see `weightOf`.
+   */
   arrivals: number
   fence: number
   deaths: number
   ends: number
-  /** When the latest message arrived. A clock that is set back does not lower it. */
+  /** When the latest message arrived. This value never decreases, even if the clock is set back. */
   latestArrivalAt: number
-  /** Outcomes up to this number, and from before this instant, stay forgotten when the retention grows. */
+  /**
+   * Outcomes numbered up to `forgotten`, or older than `forgottenBefore`, count as deleted. Storing both keeps those
+   * outcomes from reappearing when the retention is increased.
+   */
   forgotten: number
   forgottenBefore: number
   /** When the queue next checks its follow-ups. 0 if it has none. */
   followUpsDueAt: number
-  /** The part of `purged` that `retention` has deleted. */
+  /** How many dead letters the `retention` setting has deleted. They are also counted in `purged`. */
   trimmed: number
-  /** The attempts that have failed. */
+  /** The total number of failed attempts. */
   failed: number
-  /** The pauses of the queue and of its keys, and the waits that `endRetries` has ended. */
+  /**
+   * How often the queue or one of its keys was paused. `endedRetries` counts the waiting retries that `endRetries` has
+   * promoted or dead-lettered.
+   */
   pauses: number
   endedRetries: number
 }
@@ -45,9 +59,9 @@ export function newCounters(): Counters {
   return Object.fromEntries(COUNTERS.map((name) => [name, 0])) as unknown as Counters
 }
 
-/** Adds a message to the counters of its state, or takes it out. */
+/** Adds a message to the counters of its state (`by` is 1), or subtracts it (`by` is -1). */
 export function countMessage(counters: Counters, { state, size }: Message, by: 1 | -1): void {
-  // `counters[state]` would be shorter, but V8 looks a changing name up each time.
+  // `counters[state]` would be shorter, but slower: V8 has to look up a varying property name on every call.
   if (state === 'ready') counters.ready += by
   else if (state === 'claimed') counters.claimed += by
   else if (state === 'delayed') counters.delayed += by
@@ -61,29 +75,38 @@ export function countEnd(counters: Counters, total: Total): void {
   if (total === 'dropped' || total === 'expired') counters.missed += 1
 }
 
-/** The bytes that the results of a queue may take in all, unless `maxOutcomes` gives each less than `MIN_RESULT_ROOM`. */
+/**
+ * The byte budget for all stored results of one queue. Each of the `maxOutcomes` outcomes gets an equal share, but at
+ * least `MIN_RESULT_ROOM`.
+ */
 export const ALL_RESULTS_ROOM = 200_000_000
 export const MIN_RESULT_ROOM = 1_000
 /**
- * In memory and on Redis, the default `maxOutcomes` yields once less than this share of the store is free. The outcomes of a queue
- * may then take this share of the free room.
+ * In memory and on Redis, outcomes are deleted early when less than this fraction of the store is free. Each queue's
+ * outcomes may then occupy this fraction of the free space. This applies only to queues with the default `maxOutcomes`.
  */
 export const FREE_SHARE = 1 / 4
 
-/** As how many outcomes one with this result counts. So the count that bounds the outcomes also bounds their bytes. */
+/**
+ * Returns how many outcomes a result counts as. A large result counts as several, so `maxOutcomes` also bounds the
+ * total size of the results.
+ */
 export function weightOf(result: Uint8Array | null | undefined, { maxOutcomes }: Retention): number {
   if (!result || result.byteLength <= MIN_RESULT_ROOM) return 1
   return Math.max(1, Math.ceil(result.byteLength / Math.max(MIN_RESULT_ROOM, ALL_RESULTS_ROOM / maxOutcomes)))
 }
 
-/** The outcomes that are forgotten now: those up to a number, and those from before an instant. */
+/**
+ * Computes the retention cut-off. Outcomes numbered up to `forgotten`, or older than `forgottenBefore`, count as
+ * deleted.
+ */
 export function forgottenOf(
   counters: Counters,
   { maxOutcomes, outcomesMs }: Retention,
   now: number,
 ): Pick<Counters, 'forgotten' | 'forgottenBefore'> {
-  // With `outcomesMs: 0`, forget by number. An instant would also hide the outcomes that end later in this millisecond,
-  // after the retention has grown.
+  // With `outcomesMs: 0`, cut off by number. A cut-off by time would also hide outcomes that are stored later in the
+  // same millisecond, after the retention has been increased.
   const kept = outcomesMs > 0 ? maxOutcomes : 0
   return {
     forgotten: Math.max(counters.forgotten, counters.ends - kept),

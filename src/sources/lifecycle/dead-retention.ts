@@ -1,12 +1,14 @@
 /**
- * Deletes the dead letters that are past `retention.deadMs` or `retention.maxDead`, the oldest first.
+ * Deletes the dead letters that exceed `retention.deadMs` or `retention.maxDead`, oldest first. `upkeep.ts` calls it
+ * during ordinary operations.
  *
- * The rule stores nothing but its count. So it also holds for the dead letters that a worker of an earlier release has made.
+ * It needs no data on the individual dead letters besides their order and time of death. So it also applies to dead
+ * letters that an older release has created.
  */
 import { type Message, NEVER } from './message.ts'
 import type { QueueStore } from './queue-store.ts'
 
-/** If all letters of a read were due, the next read takes so many times as many. */
+/** If every dead letter of a read had to be deleted, the next read is this many times larger. */
 const GROWTH = 8
 
 /** Deletes up to `limit` dead letters. Returns whether more are due. */
@@ -19,7 +21,7 @@ export function trimDeadLetters(queue: QueueStore, limit: number): boolean {
     for (const letter of letters) {
       if (dueAtOf(queue, letter) > queue.now) return false
       if (deleted >= limit || queue.isFull) return true
-      // Earlier releases know only `purged`, and the sum of their totals must stay right.
+      // Count the deletion as `purged` too. Older releases do not know `trimmed`, and their totals must still add up.
       queue.drop(letter, 'purged')
       counters.trimmed += 1
       deleted += 1
@@ -34,13 +36,19 @@ export function nextTrimAt(queue: QueueStore): number {
   return oldest ? dueAtOf(queue, oldest) : NEVER
 }
 
-/** Call this after an operation has made `count` dead letters. It may delete as many, so that no flood of them outruns the upkeep. */
+/**
+ * Applies the retention after an operation has created `count` dead letters. It may delete the same number, so deletion
+ * keeps up with any flood of dead letters.
+ */
 export function onDeaths(queue: QueueStore, count: number): void {
   trimDeadLetters(queue, count)
   queue.changes.dueAt = Math.min(queue.changes.dueAt, nextTrimAt(queue))
 }
 
-/** Reads nothing from the store, so a queue without the settings pays nothing. */
+/**
+ * Whether any dead letter could be past its retention. It uses only counters and settings, so a queue without
+ * dead-letter retention needs no extra read.
+ */
 function mayHaveDue(queue: QueueStore): boolean {
   return queue.counters.dead > 0 && (Boolean(queue.settings.retention.deadMs) || surplusOf(queue) > 0)
 }

@@ -1,8 +1,9 @@
 /**
- * Keeps a copy of each finished message, within the limits of the setting `history`.
+ * Implements the `history` setting, which keeps a copy of each finished message. `QueueStore.end` adds the copies,
+ * `upkeep.ts` trims them, and `StoreDriver.finished` lists them.
  *
- * The history stands apart from the messages and their outcomes. So it decides on no duplicate, an id can be in it many times, and
- * a worker of an earlier release can ignore it.
+ * The history is stored separately from messages and outcomes. So it plays no part in duplicate detection, the same id
+ * can appear in it many times, and workers of older releases can ignore it.
  */
 
 import {
@@ -25,12 +26,15 @@ export interface HistoryStore {
   /** Stores a message under the next number. */
   add(message: Omit<StoredFinished, 'number'>): void
   /**
-   * The messages that fit the filter, from the newest or from the one with a number. The caller reads at most one
-   * message more than `limit`.
+   * Iterates over the messages that match the filter, newest first. `from` is the number of the message to start at.
+   * The caller reads at most `filter.limit + 1` messages.
    */
   list(filter: HistoryFilter, from?: number): Iterable<StoredFinished>
   deleteOldest(): void
-  /** Counts or deletes about `limit` messages at most, to bring the history within `maxBytes`. Returns whether more work is left. */
+  /**
+   * Deletes old messages until the history fits into `maxBytes`. One call measures or deletes about `limit` messages at
+   * most. Returns whether more work is left.
+   */
   trimToBytes(maxBytes: number, limit: number): boolean
 }
 
@@ -45,7 +49,10 @@ interface Queue {
   payloadOf(message: Message): Uint8Array
 }
 
-/** Call this before the message loses its payload and its claim. Requests and ephemeral queues leave no record. */
+/**
+ * Adds a finished message to the history. Call it before the message's payload and claim are cleared. Requests and the
+ * messages of ephemeral queues are not recorded.
+ */
 export function keepFinished(queue: Queue, message: Message, state: EndState, { at, reason, result }: Ending): void {
   const { id, priority, key, headers, attempt, errors, enqueuedAt, claim, log } = message
   if (queue.settings.ephemeral || isRequest(id)) return
@@ -64,13 +71,16 @@ export function keepFinished(queue: Queue, message: Message, state: EndState, { 
     ...(result && { result }),
     ...(log && { log: log.lines }),
   })
-  // Enough to count the new message, and to delete more than it has added.
+  // Three steps are enough to measure the new entry and delete two old ones, so trimming keeps up with additions.
   trimHistory(queue, 3)
 }
 
-/** Deletes up to `limit` messages that are past the setting. Returns whether more are left. */
+/**
+ * Deletes up to `limit` entries that exceed the limits of the `history` setting. Returns whether more need deleting.
+ */
 export function trimHistory(queue: Queue, limit: number): boolean {
-  // A queue that never had a history reads nothing. One that has turned its history off may have messages left.
+  // `undefined` means that the queue never had a history, so skip the read. A history that was turned off may still
+  // have entries to delete.
   const history = queue.settings.history === undefined ? undefined : queue.history
   for (let left = limit; history?.oldest && !isKept(queue, history, history.oldest); left -= 1) {
     if (left <= 0) return true
@@ -97,14 +107,17 @@ export function listFinished(queue: Queue, page: HistoryPage): PagedHistory {
   return { items, total }
 }
 
-/** The number in the cursor of a page. `undefined` for the first page. */
+/** Parses the page cursor into the number of the entry to start at. Returns `undefined` for the first page. */
 export function cursorNumberOf({ after }: HistoryPage): number | undefined {
   if (after === undefined) return undefined
   if (/^\d{1,16}$/.test(after)) return Number(after)
   throw new InvalidOptionError('after', after, 'the cursor of a page of this listing')
 }
 
-/** An old cursor may point to a message of another id or key, because an empty history numbers anew. */
+/**
+ * Whether an entry matches the filter. An old cursor can point to an entry with another id or key, because the
+ * numbering restarts when the history becomes empty.
+ */
 function fits(message: StoredFinished, { id, key = message.key }: HistoryFilter): boolean {
   return id === undefined ? message.key === key : message.id === id
 }

@@ -1,16 +1,23 @@
 /**
- * Stores the limits of single keys. `holdOnKeyQueue` applies them.
+ * The storage interface for limits that override the per-key defaults for one key, plus helpers to list them. Each
+ * backend implements `KeyLimitStore`, and `holdOnKeyQueue` enforces the limits.
  *
- * The limits lie outside the key queue, because each release deletes a key queue when its key is idle.
+ * The limits are not part of the key's `KeyQueue` record, because that record is deleted whenever the key is idle.
  */
 import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
 
 export interface KeyLimitStore {
-  /** Each change of a key queue calls this method. So the call must cost nothing in a queue in which no key has limits. */
+  /**
+   * Returns the limits of a key. It is called at every change of a key queue, so it must be free of cost in a queue
+   * where no key has limits.
+   */
   read(key: string): KeyLimits | undefined
   /** `null` deletes the limits. */
   write(key: string, limits: KeyLimits | null): void
-  /** The first keys that follow `after`, in the order of their UTF-8 bytes. Absent if the driver lists them by itself. */
+  /**
+   * Lists up to `limit` keys that sort after `after`, by their UTF-8 bytes. Absent if the driver implements the listing
+   * itself.
+   */
   list?(after: string, limit: number): readonly KeyLimitsEntry[]
 }
 
@@ -18,7 +25,7 @@ export function listKeyLimits(store: KeyLimitStore | undefined, { after = '', li
   return pageOfKeyLimits(store?.list?.(after, limit + 1) ?? [], limit)
 }
 
-/** `found` has one entry more than `limit` if another page follows. */
+/** Builds a page from `found`, which must have `limit + 1` entries if another page follows. */
 export function pageOfKeyLimits(found: readonly KeyLimitsEntry[], limit: number): Paged<KeyLimitsEntry> {
   const last = found.length > limit && found[limit - 1]
   return { items: found.slice(0, limit), ...(last && { next: last.key }) }

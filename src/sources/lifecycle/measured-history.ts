@@ -1,21 +1,28 @@
 /**
- * Keeps a history within `history.maxBytes`. Only a history with that setting counts its bytes.
+ * A base class that keeps the history of finished messages within `history.maxBytes`. The memory and SQLite histories
+ * extend it. Sizes are only measured if that setting is present.
+ *
+ * Measuring a large existing history at once would take too long, so the class tracks the size of a range of entries:
  *
  *   oldest ········ first ━━━━━━━━━━━━ last ········ newest
- *      not counted yet      counted       added since, maybe by an earlier release
+ *      not counted yet      counted       added since, maybe by an older release
  *
- * The counted range begins with the newest message, and grows at both ends by a bounded amount in each operation.
- * Its sum is never too high, so no message is deleted too early. If an earlier release deletes a counted message, the count begins anew.
+ * The range starts at the newest entry, and each operation extends it by a bounded amount at either end. Its total
+ * never exceeds the true size, so no entry is deleted too early. If an older release deletes a counted entry, the count
+ * restarts.
  */
 import type { Stamp } from './history.ts'
 
-/** About what a store needs for a finished message besides its contents. */
+/** The approximate storage overhead of one history entry, in addition to its contents. */
 export const ENTRY_BYTES = 200
 
 export interface CountedRange {
   readonly first: number
   readonly last: number
-  /** Tells the last message from another with its number: an empty history numbers anew. */
+  /**
+   * The `endedAt` of entry `last`. It detects a different entry with the same number, since the numbering restarts when
+   * the history becomes empty.
+   */
   readonly lastEndedAt: number
   readonly bytes: number
 }
@@ -31,7 +38,7 @@ export abstract class MeasuredHistory {
   protected abstract counted: CountedRange | undefined
   #isChecked = false
 
-  /** The size of the contents of a message that the history has. */
+  /** Returns the content size and the end time of an existing entry. */
   protected abstract measure(number: number): Measure
   protected abstract removeOldest(): void
 

@@ -1,7 +1,9 @@
 /**
- * Changes all messages of one key, a page at a time.
+ * Bulk operations on all messages of one key: purging them, and ending their outage delays. `StoreDriver` calls them
+ * once per page.
  *
- * No store finds delayed, claimed or dead messages by their key. Such an index would slow down each message for a rare request.
+ * They scan the whole queue page by page, because no store indexes delayed, claimed or dead messages by key. Such an
+ * index would slow down every message for the sake of a rare request.
  */
 import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.ts'
 import { startOf } from './administration.ts'
@@ -31,7 +33,10 @@ export function endOutageWaits(queue: QueueStore, key: string, page: Page): Chan
   })
 }
 
-/** `change` returns whether it has changed the message. */
+/**
+ * Calls `change` on each message of one page, and counts the calls that return `true`. Stops early if the operation
+ * reaches the store's size limit.
+ */
 function changePage(queue: QueueStore, state: Listed, page: Page, change: (message: Message) => boolean): ChangedPage {
   let count = 0
   for (const [index, message] of queue.list(state, page.limit, startOf(state, page), 0).entries()) {

@@ -1,13 +1,15 @@
 /**
- * The order of the messages in each state.
+ * Defines the sort order of the messages in each state. The backends use it for their indexes and for page cursors, so
+ * that all of them deliver and list messages in the same order.
  *
- * Ready messages are sorted by `rank`, then `place`, then `arrival`. The stores have columns of these names. `place` is an instant:
+ * Ready messages are sorted by `rank`, then `place`, then `arrival`. The stores have columns with these names. `place`
+ * is a timestamp:
  *
- *   without ageing  the rank is the priority, and `place` is the instant of arrival
- *   with ageing     all priorities up to the cap share one rank, and `place` is the arrival plus the waiting time that the
- *                   priority costs. Priorities above the cap keep ranks of their own
+ *   without ageing  `rank` is the priority, and `place` is the time of arrival
+ *   with ageing     all priorities up to the cap share one rank, and `place` is the time of arrival plus `stepMs` for
+ *                   each level of priority. Priorities above the cap keep their own ranks
  *
- * The sort key never changes while a message waits, so no timer has to raise a priority.
+ * The sort key never changes while a message waits, so ageing needs no timer.
  */
 import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.ts'
 import type { Message } from './message.ts'
@@ -15,7 +17,10 @@ import type { Message } from './message.ts'
 /** The rank of all messages that age. */
 export const AGEING_RANK = -1
 
-/** About two years. A longer time would change no order, and its multiples would not be exact numbers. */
+/**
+ * Caps `stepMs` at about two years. A longer step would not change the order in practice, and its multiples would
+ * exceed the safe integers.
+ */
 const MAX_MS_PER_PRIORITY = Math.floor(Number.MAX_SAFE_INTEGER / 2 / MAX_PRIORITY)
 
 /** How long a message has to wait to gain one level of priority. */
@@ -37,7 +42,7 @@ export function sortKeyOf(priority: number, arrivedAt: number, ageing: Ageing | 
 /** The states whose messages a queue can list. */
 export type Listed = 'ready' | 'delayed' | 'claimed' | 'dead'
 
-/** The position of a message in the list of a state. No two messages have the same. */
+/** Returns the sort key of a message within the list of a state. It is unique, so it also serves as a page cursor. */
 export function positionIn(state: Listed, message: Message): readonly number[] {
   switch (state) {
     case 'ready':
@@ -51,7 +56,10 @@ export function positionIn(state: Listed, message: Message): readonly number[] {
   }
 }
 
-/** The position of a retry in the index of its state. A retry arrives when its delay ends, unless it has kept its position in its key. */
+/**
+ * Returns the sort key of a message in the index of retries. A ready retry is sorted by `arrivedAt`, which is the end
+ * of its delay unless it has kept its original position.
+ */
 export function positionOfRetry({
   state,
   dueAt,

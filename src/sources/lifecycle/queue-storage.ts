@@ -1,6 +1,8 @@
 /**
- * How one queue is read and stored during one atomic operation. A backend implements the abstract members, and overrides the others
- * where its store differs. `QueueStore` makes the moves between the states of them.
+ * The storage interface through which the shared lifecycle rules read and write one queue, during one atomic operation.
+ *
+ * The subclass `QueueStore` builds the state transitions on top of it. Each backend except Redis extends `QueueStore`,
+ * implements the abstract members here, and overrides the others where its store differs.
  */
 
 import type { NewMessage } from '../../contract/driver/changes.ts'
@@ -20,7 +22,7 @@ export const NO_SETTINGS = withDefaults({})
 
 export abstract class QueueStorage {
   abstract readonly name: string
-  /** Epoch milliseconds, a whole number, the same during one operation. */
+  /** The current time in whole epoch milliseconds. It stays constant during one operation. */
   abstract readonly now: number
   abstract readonly counters: Counters
   /** The settings that a process has set. The store keeps only these. */
@@ -28,7 +30,10 @@ export abstract class QueueStorage {
   /** The explicit settings, and the defaults for all others. */
   settings = NO_SETTINGS
   abstract isPaused: boolean
-  /** What the limits of the whole queue have to remember. Only stores with `claimLimits` keep it. */
+  /**
+   * The state of the queue-wide rate limit, cooldown and round-robin. Only stores with the feature `claimLimits`
+   * persist it.
+   */
   readonly gate: QueueGate = newGate()
 
   /** Replaces these settings. If the ageing changes, the ready messages and their key queues get new sort keys. */
@@ -36,8 +41,8 @@ export abstract class QueueStorage {
   /** The message or the outcome that is stored under an id. */
   abstract read(id: string): Message | undefined
   /**
-   * The first messages of a state in the order of `positionIn`. With `after`, the first ones after that position. A store may leave
-   * out the payloads of those that begin at `maxBytes` or later.
+   * Lists up to `limit` messages of a state, sorted by `positionIn`, starting after the position `after`. Once the
+   * listed messages total `maxBytes`, a store may omit the payloads of the rest.
    */
   abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
   /**
@@ -45,15 +50,18 @@ export abstract class QueueStorage {
    * payloads.
    */
   abstract lastDead(limit: number, before?: number): readonly Message[]
-  /** How many ready messages come before a ready one. */
+  /** Counts the ready messages that are ahead of the given ready message. */
   abstract countAhead(message: Message): number
   /** The ready message that arrived first, whatever its priority. */
   abstract oldestReady(): Message | undefined
   /** The message with the earliest `dueAt`. `undefined` if no message has one. */
   abstract nextDue(): Message | undefined
-  /** Deletes outcomes that are past their retention, about so many at most. Returns whether more may be left. */
+  /** Deletes roughly up to `limit` outcomes that are past their retention. Returns whether more may be left. */
   abstract forgetOutcomes(limit: number): boolean
-  /** The token of the claim that has just got `counters.fence`. It holds the secret, and no other claim ever has the same. */
+  /**
+   * Creates the token for the claim that was just assigned `counters.fence`. The token must contain `secret`, and must
+   * never be reused.
+   */
   abstract newToken(secret: string, message: Message): string
   /** Stores a message whose id is free. */
   protected abstract insert(message: Message): void
@@ -64,15 +72,21 @@ export abstract class QueueStorage {
   /** Deletes a detached message. */
   protected abstract delete(message: Message): void
 
-  /** Moves the `readyAt` of a new message to the clock of the store. Only a store that follows the date of its own process has this. */
+  /**
+   * Converts the `readyAt` of a new message from `Date.now()` time to the store's clock. Only the memory store
+   * implements it.
+   */
   onOwnClock?(message: NewMessage): NewMessage
 
-  /** The start of delays and leases. If they began at `now`, they would be too short by a fraction of a millisecond. */
+  /**
+   * The current time, rounded up. Delays and leases start here, because starting at `now` would make them a fraction of
+   * a millisecond too short.
+   */
   get nowRoundedUp(): number {
     return this.now
   }
 
-  /** The earliest `dueAt`, or an earlier instant. A store may know it without reading the message. */
+  /** A lower bound for the earliest `dueAt` of any message. A store can override it to avoid reading the message. */
   get nextDueAt(): number {
     return this.nextDue()?.dueAt ?? NEVER
   }
@@ -92,22 +106,37 @@ export abstract class QueueStorage {
     return undefined
   }
 
-  /** The names of the queues of this topic's groups. Only stores with `topics` have this method and the next. */
+  /**
+   * Lists the queue names of this topic's groups. Only stores with the feature `topics` implement `groups` and
+   * `countGroups`.
+   */
   groups?(): Iterable<string>
   countGroups?(topic: string): number
-  /** The retries of a state without payloads, in the order of `positionOfRetry`. Only a store with such an index has this method and the next. */
+  /**
+   * Lists the retries in a state, without payloads, sorted by `positionOfRetry`. Only stores with an index of retries
+   * implement `listRetries` and `countRetries`.
+   */
   listRetries?(state: RetryState, limit: number, after?: readonly number[]): readonly Message[]
   countRetries?(): RetryCount
   /** Deletes the queue with all that it holds. */
   abstract remove(): void
-  /** Whether this process holds as many claims as the store keeps for one. The store sends a hint when there is room again. */
+  /**
+   * Whether this process holds the maximum number of claims that the store allows per process. The store wakes the
+   * consumers when they can claim again.
+   */
   isAtClaimLimit?(): boolean
   /** Called when a process opens the queue. */
   onOpen?(warnOfOldFormat: () => void): void
-  /** Called after an operation that counts as a use of the queue. Only stores with `ephemeral` have this method. */
+  /**
+   * Called after each operation that resets the idle timer of an ephemeral queue. Only stores with the feature
+   * `ephemeral` implement it.
+   */
   onUse?(): void
 
-  /** Whether the operation has reached the size that the store takes. The rest of the upkeep waits for the next operation. */
+  /**
+   * Whether this operation has reached the store's maximum transaction size. If so, the remaining upkeep is left for
+   * the next operation.
+   */
   get isFull(): boolean {
     return false
   }
@@ -122,7 +151,10 @@ export abstract class QueueStorage {
     return Math.ceil(leaseMs)
   }
 
-  /** The first dead letters, for `retention`. A store that deletes them in another way returns none. */
+  /**
+   * Returns the oldest dead letters, so that `retention` can delete them. A store that applies the retention in another
+   * way returns an empty list.
+   */
   oldestDead(limit: number): readonly Message[] {
     return this.list('dead', limit, undefined, 0)
   }

@@ -1,8 +1,10 @@
 /**
- * Takes a dead letter back as a new message: from another queue, or with another payload.
+ * Re-enqueues a dead letter as a new message, for `StoreDriver.takeBack`. The dead letter either was routed to another
+ * queue, or is in this queue and gets a repaired payload.
  *
- * The same operation deletes the letter, so a letter returns once. A letter in another store is out of reach, and its
- * sender deletes it afterwards. The queue keeps a receipt for such a letter, by which it recognises a repeat.
+ * The same atomic operation deletes the dead letter, so it is re-enqueued only once. If the dead letter is in another
+ * store, the caller has to delete it afterwards. In that case the queue stores a receipt (an outcome), so that it can
+ * recognise a repeated request.
  */
 import type { ReturningLetter, TakeBackResult } from '../../contract/driver/driver.ts'
 import { LimitError, QueueFullError } from '../../contract/errors/errors.ts'

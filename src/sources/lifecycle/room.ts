@@ -1,8 +1,10 @@
 /**
- * Decides whether new messages fit into a queue, and which old messages leave for them.
+ * Enforces `maxLength`, `maxBytes` and `perKey.maxLength`. It decides whether new messages fit into a queue, and which
+ * old messages `'dropOldest'` evicts for them. Enqueues and requeues of dead letters call `planRoom`.
  *
- * With `perKey.maxLength` each key has a limit of its own, and a message pushes out only messages of its own key, also at the limits
- * of the whole queue. The length of a key is that of its key queue, plus its messages that wait for their first try.
+ * With `perKey.maxLength`, a message only evicts messages of its own key, even when it is a limit of the whole queue
+ * that is reached. The length of a key includes its delayed messages that were never delivered, which its key queue
+ * does not count.
  */
 import { QueueFullError } from '../../contract/errors/errors.ts'
 import type { SharedSettings } from '../../contract/settings/settings.ts'
@@ -15,21 +17,21 @@ type Sized = Pick<Message, 'key' | 'size'>
 /** How one operation changes the contents of a queue. */
 export interface Exchange {
   readonly coming: readonly Sized[]
-  /** The waiting messages whose ids the coming ones take. */
+  /** The waiting messages that are replaced, because a new message has the same id. */
   readonly replaced: readonly Message[]
   /** A claimed message that leaves the queue in the same operation. */
   readonly leaving?: Message | undefined
-  /** A full queue refuses the coming messages, also with `dropOldest`. */
+  /** If set, a full queue rejects the new messages, even with `whenFull: 'dropOldest'`. */
   readonly dropsNone?: boolean
 }
 
-/** An amount of messages, or the change of one. */
+/** A number of messages and their size in bytes. It is used both for totals and for differences. */
 interface Charge {
   length: number
   bytes: number
 }
 
-/** The most messages of one key. `null` if there is no such limit. */
+/** Returns `perKey.maxLength`, or `null` if it is not set. */
 export function maxKeyLengthOf({ perKey }: SharedSettings): number | null {
   return perKey?.maxLength ?? null
 }
@@ -38,12 +40,18 @@ export function isBounded({ settings }: Pick<QueueStore, 'settings'>): boolean {
   return settings.limits.maxLength !== null || settings.limits.maxBytes !== null || maxKeyLengthOf(settings) !== null
 }
 
-/** Whether a message counts for the limit of its key, although its key queue does not count it. */
+/**
+ * Whether a message has a key, is delayed, and was never delivered. It counts towards `perKey.maxLength`, although its
+ * key queue does not count it.
+ */
 export function awaitsFirstTry({ state, deliveryCount, key }: Message): boolean {
   return state === 'delayed' && deliveryCount === 0 && key !== undefined
 }
 
-/** The length of a key as `perKey.maxLength` counts it. Only a queue with that setting knows it. */
+/**
+ * Returns the length of a key as `perKey.maxLength` counts it. The result is only reliable in a queue with that
+ * setting.
+ */
 export function lengthOfKey({ keyQueues, counters }: QueueStore, key: string): number {
   if (!keyQueues) return 0
   const { ready = 0, claimed = 0, waiting = 0 } = keyQueues.read(key) ?? {}
@@ -51,17 +59,21 @@ export function lengthOfKey({ keyQueues, counters }: QueueStore, key: string): n
 }
 
 /**
- * Throws `QueueFullError` if there is no room for the coming messages. Otherwise returns the function that drops old messages.
+ * Checks that the new messages fit, and throws `QueueFullError` if not. Returns a function that evicts old messages to
+ * make space.
  *
- * Call that function after the new messages have arrived. Otherwise their key could be without a key queue for a moment, and lose
- * its turn.
+ * Call that function after the new messages are stored. Evicting first could empty a key queue, which would then be
+ * deleted and lose its position in the round-robin.
  */
 export function planRoom(queue: QueueStore, exchange: Exchange): () => void {
   const max = maxKeyLengthOf(queue.settings)
   return max === null ? planSharedRoom(queue, exchange) : planRoomOfKeys(queue, exchange, max)
 }
 
-/** With `dropOldest` there is room if the charge fits after all ready messages are dropped. Replaced messages leave anyway. */
+/**
+ * The plan for a queue without `perKey.maxLength`. With `'dropOldest'`, the new messages fit if they would fit once all
+ * ready messages were evicted. Replaced messages are subtracted only once.
+ */
 function planSharedRoom(queue: QueueStore, { coming, replaced, leaving, dropsNone }: Exchange): () => void {
   const charge = chargeOf(coming, replaced)
   const after = contentsAfter(queue, charge, leaving)
@@ -80,7 +92,10 @@ function planSharedRoom(queue: QueueStore, { coming, replaced, leaving, dropsNon
   }
 }
 
-/** Each key first drops down to its own limit. At a limit of the queue, it then drops as much as it adds, and no more. */
+/**
+ * The plan for a queue with `perKey.maxLength`. Each key first evicts enough to stay within its own limit. If the whole
+ * queue is still over a limit, each key evicts more, but stops once it has evicted as much as it adds.
+ */
 function planRoomOfKeys(queue: QueueStore, exchange: Exchange, max: number): () => void {
   const { coming, replaced, leaving } = exchange
   const charge = chargeOf(coming, replaced)
@@ -106,12 +121,15 @@ function planRoomOfKeys(queue: QueueStore, exchange: Exchange, max: number): () 
   return () => dropAll(queue, dropped)
 }
 
-/** A group that forwards to its own topic may have lost one of the messages since the plan. */
+/**
+ * Evicts the planned messages that are still ready. One may already be gone, if a group forwards messages to its own
+ * topic.
+ */
 function dropAll(queue: QueueStore, ids: readonly string[]): void {
   for (const message of ids.map((id) => queue.read(id))) if (message?.state === 'ready') queue.drop(message, 'dropped')
 }
 
-/** The part of a charge that belongs to one key, and the messages that may leave for it. */
+/** The net growth of one key in this operation, and the messages of that key that may be evicted. */
 interface Share extends Charge {
   readonly droppable: Iterator<Message, undefined>
 }
@@ -132,10 +150,13 @@ function sharesOf(queue: QueueStore, { coming, replaced }: Exchange): Map<string
   return shares
 }
 
-/** The ready messages of a key, the oldest first. The pages grow, because each may cost a read of the store. */
+/**
+ * Yields the ready messages of a key, oldest first. Each page is larger than the last, because every page may cost a
+ * read of the store.
+ */
 function* droppableOf(queue: QueueStore, key: string, replacedIds: ReadonlySet<string>): Generator<Message, undefined> {
   if (queue.settings.limits.whenFull === 'reject') return
-  // With ageing, a longer page may have another order.
+  // Track the ids instead of an offset, because with ageing a larger page can have a different order.
   const seen = new Set<string>()
   for (let limit = 1; ; limit *= 16) {
     const page = queue.keyQueues?.oldestOf(key, limit) ?? []
@@ -168,7 +189,10 @@ function checkBounds(queue: QueueStore, charge: Charge, contents: Charge): void 
   if (bound) throw new QueueFullError(queue.name, bound, queue.settings.limits[bound] ?? 0)
 }
 
-/** The limit that a queue with these contents exceeds. A charge counts only against the limits that it adds to. */
+/**
+ * Returns the limit that `contents` exceeds, if any. A limit is only checked if `charge` increases the amount that it
+ * measures.
+ */
 function exceededBound(queue: QueueStore, charge: Charge, contents: Charge): 'maxLength' | 'maxBytes' | undefined {
   const { maxLength, maxBytes } = queue.settings.limits
   if (maxLength !== null && charge.length > 0 && contents.length > maxLength) return 'maxLength'

@@ -1,12 +1,19 @@
 /**
- * Finds the messages that a claim takes from the key queues. A round has one message of each key queue that waits for the same turn.
+ * Chooses the messages for a claim in a queue with key queues, round-robin by key. `claiming.ts` iterates over
+ * `inTurn`.
+ *
+ * A *round* consists of one message from each open key queue that has the same rank and turn. Where reads are
+ * expensive, several rounds are read ahead.
  */
 import type { GatedQueue } from './gate.ts'
 import { type KeyQueue, type KeyQueueStore, NO_KEY } from './key-queues.ts'
 import type { Message } from './message.ts'
 import { bySortKey } from './order.ts'
 
-/** The first messages of the open key queues. The caller must claim or end each message before it reads the next. */
+/**
+ * Yields up to `max` messages in round-robin order. The caller must claim or expire each message before it requests the
+ * next.
+ */
 export function* inTurn(
   queue: GatedQueue,
   keyQueues: KeyQueueStore,
@@ -23,7 +30,8 @@ export function* inTurn(
       left -= 1
       yield message
       if (message.state === 'claimed') continue
-      // An expired message has not used the turn of its key, so the later messages were read in vain.
+      // The message expired, so its key has not used its turn. The order that was read is no longer valid, so read
+      // again.
       readsAhead = false
       break
     }
@@ -31,8 +39,9 @@ export function* inTurn(
 }
 
 /**
- * How many more turns the keys of a round have within `max` claims. A round that begins a turn has all open keys of its rank, unless `max`
- * has cut it. Those keys have the next turns too, unless a claim can close them.
+ * Returns how many further rounds can be read ahead within `max` claims. That is only safe if the later rounds have the
+ * same keys as this one. So the round must not have started yet, and a claim must not be able to close a key, as a
+ * per-key limit or an outage would.
  */
 function repeatsOf(
   { gate, settings }: GatedQueue,

@@ -1,23 +1,26 @@
 /**
- * Lets an urgent message go first in a queue with `ageing`, although its key would wait for the next round.
+ * Lets an urgent message skip ahead in a queue that has both `ageing` and key queues. Without this rule, the message's
+ * key would wait for the next round of the round-robin.
  *
- * A key joins the present round if both of these hold:
+ * A key joins the current round if both of these are true:
  *
- *   - It has had no turn since it last was empty, and a new message has become its first.
- *   - That message is more urgent than one that still waits in the round.
+ * - No message of the key was claimed since the key was last empty, and a new message is now its first.
+ * - That message is more urgent than a message that is still waiting in the round.
  *
- * So a key with a backlog never gets two turns in a round. In return, the first less urgent key of the round goes before the keys that
- * join. Otherwise a steady stream of new keys would keep the round from ending, and each key with a backlog would starve.
+ * So a key with a backlog is never served twice in one round. In return, the first less urgent key of the round is
+ * moved ahead of the keys that join. Without that, a steady stream of new keys would keep the round from ever
+ * finishing, and keys with a backlog would starve.
  *
- * The message counts as if it arrived now, even if it was due earlier. So only a lower priority number lets a key join.
- * The rule applies at the end of an operation, because Redis and PostgreSQL store all messages of a batch at once.
+ * The comparison treats the message as arriving now, even if it was due earlier. So only a lower priority number lets a
+ * key join. `runWithUpkeep` applies the rule at the end of an operation, to match Redis and PostgreSQL, which store a
+ * whole batch at once.
  */
 import { changeKeyQueue, type KeyQueue, NO_KEY } from './key-queues.ts'
 import type { Message } from './message.ts'
 import { AGEING_RANK, sortKeyOf } from './order.ts'
 import type { QueueStore } from './queue-store.ts'
 
-/** Applies the rule to the messages that have become ready since the last call. */
+/** Moves keys into the current round if an urgent message of theirs has become ready since the last call. */
 export function admitUrgentKeys(queue: QueueStore): void {
   if (queue.newlyReady.length === 0) return
   const { keyQueues, gate } = queue
@@ -35,7 +38,10 @@ export function admitUrgentKeys(queue: QueueStore): void {
   if (overtaken !== undefined) setTurn(queue, overtaken, gate.turn - 1)
 }
 
-/** Whether other keys have their turn in the present round, while this open key queue waits for the next. */
+/**
+ * Whether a key is waiting for the next round of the round-robin, while other keys of its rank are still in the current
+ * round. Always `false` without `ageing`.
+ */
 export function waitsForNextRound({ keyQueues, gate, settings }: QueueStore, key = NO_KEY): boolean {
   const own = settings.ageing ? keyQueues?.read(key) : undefined
   const next = own && own.turn > gate.turn ? keyQueues?.nextRound(1)[0] : undefined
@@ -43,7 +49,10 @@ export function waitsForNextRound({ keyQueues, gate, settings }: QueueStore, key
   return first !== undefined && first.rank === own?.rank && first.turn < own.turn
 }
 
-/** Earlier releases leave no mark of a turn in `restsUntil`, so the claimed and waiting messages count too. */
+/**
+ * Whether `message` is first in its key queue, and the key has not been served since it was last empty. Older releases
+ * do not set `HAS_HAD_TURN`, so claimed and waiting messages also count as evidence that it was served.
+ */
 function mayJoin(keyQueue: KeyQueue | undefined, message: Message, presentTurn: number): boolean {
   if (!keyQueue?.isOpen || keyQueue.turn <= presentTurn) return false
   const { rank, arrival, restsUntil, claimed, waiting } = keyQueue

@@ -1,5 +1,6 @@
 /**
- * The shared limits of one backend in memory.
+ * Stores the state of shared rate limits for the memory backend. Its driver's `book` method calls this class, which
+ * applies the algorithm of `lifecycle/bookings.ts`. Each request also deletes a few expired records.
  */
 import type { BookReply, BookRequest } from '../../contract/driver/bookings.ts'
 import { type Booked, book, EXPIRED_PER_REQUEST, isRead } from '../lifecycle/bookings.ts'

@@ -1,5 +1,6 @@
 /**
- * The memory backend: queues that live as long as the backend object, in this process.
+ * The public entry point of the memory backend, whose queues exist only in this process. `backend.ts` has the
+ * implementation.
  */
 import type { SchedulerLike } from 'rxjs'
 import type { Backend } from '../../contract/driver/driver.ts'
@@ -9,16 +10,22 @@ import { MemoryBackend } from './backend.ts'
 
 /** Options of {@link memoryBackend}. */
 export interface MemoryBackendOptions {
-  /** Runs the clock and all timers of this backend. Default: real time, or virtual time if it is created within `marbles`. */
+  /**
+   * The RxJS scheduler that provides the clock and all timers of this backend. Default: real time, or virtual time if
+   * the backend is created inside `marbles`.
+   */
   readonly scheduler?: SchedulerLike
 }
 
 /**
- * A backend that keeps its queues in memory. Two queues opened here under one name are one queue.
+ * Creates a backend that keeps its queues in the memory of this process. `Queue` objects with the same name and backend
+ * share the same messages.
  *
- * Messages live as long as the backend object, also while no queue is open. Closing the backend drops them. The
- * backend does not keep the process alive. If the wall clock jumps forward, as after a sleep of the host, delays count the jump as
- * time that has passed, but leases do not. The backend ignores a jump back.
+ * Messages are kept until the backend is closed, even while no queue is open. The backend does not keep the process
+ * alive.
+ *
+ * If the system clock jumps forward, as after the host was suspended, the jump counts towards delays, but does not
+ * expire leases. A backward jump is ignored.
  *
  * Throws `InvalidOptionError` for an unknown or invalid option.
  *

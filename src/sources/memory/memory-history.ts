@@ -1,5 +1,6 @@
 /**
- * The history of one queue in memory. Each message links to the one before it with the same id, and with the same key.
+ * Stores the history of finished messages for one `MemoryQueue`. Each entry links to the previous entry with the same
+ * id, and to the previous entry with the same key, so filtered listings need no scan.
  */
 
 import type { StoredFinished } from '../../contract/driver/driver.ts'
@@ -10,7 +11,7 @@ import { sizeOfLog } from '../lifecycle/message.ts'
 
 interface Entry {
   readonly message: StoredFinished
-  /** Numbers and not references, which would keep deleted messages in memory. */
+  /** The links are entry numbers, because object references would keep deleted entries in memory. */
   readonly previousOfId: number | undefined
   readonly previousOfKey: number | undefined
 }

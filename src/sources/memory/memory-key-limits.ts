@@ -2,7 +2,7 @@ import type { KeyLimits, KeyLimitsEntry } from '../../contract/driver/driver.ts'
 import { SortedList } from '../backend/sorted-list.ts'
 import type { KeyLimitStore } from '../lifecycle/key-limits.ts'
 
-/** The limits of the keys of a queue in memory. */
+/** Stores the limits of individual keys for one `MemoryQueue`. */
 export class MemoryKeyLimits implements KeyLimitStore {
   readonly #limits = new Map<string, KeyLimits>()
   readonly #keys = new SortedList(byBytes)
@@ -24,7 +24,10 @@ export class MemoryKeyLimits implements KeyLimitStore {
   }
 }
 
-/** Code points have the order of their UTF-8 bytes. The operator `<` would put an emoji before U+FFFD. */
+/**
+ * Compares strings in UTF-8 byte order, which equals code point order. The `<` operator compares UTF-16 units, and
+ * would put an emoji before U+FFFD.
+ */
 function byBytes(a: string, b: string): number {
   let index = 0
   while (index < a.length && a[index] === b[index]) index += 1

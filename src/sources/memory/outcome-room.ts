@@ -1,5 +1,6 @@
 /**
- * Shares a third of the heap among the outcomes of all queues in memory. The twin is `Outcomes.make_room` on Redis.
+ * Limits the outcomes of all in-memory queues together to about a third of the heap. `MemoryQueue` deletes its oldest
+ * outcomes early while `isExceeded` is true. `Outcomes.make_room` is the equivalent on Redis.
  */
 import { UNSTORED_RESULT } from '../../contract/reserved/unstored-result.ts'
 import { maxHeapBytes } from '../../contract/runtime/heap.ts'
@@ -7,9 +8,12 @@ import { FREE_SHARE } from '../lifecycle/counters.ts'
 import type { Message } from '../lifecycle/message.ts'
 
 const SHARE_OF_HEAP = 1 / 3
-/** A queue keeps so many outcomes in any case. */
+/** A queue can always keep this many outcomes, even when memory is short. */
 export const FEW_OUTCOMES = 1_000
-/** What an outcome takes with its id, and what a result takes beside its bytes. */
+/**
+ * The estimated heap size of an outcome with its id. `RESULT_BYTES` is the overhead of a result, in addition to its
+ * bytes.
+ */
 const OUTCOME_BYTES = 500
 const RESULT_BYTES = 200
 
@@ -17,9 +21,11 @@ interface Usage {
   bytes: number
 }
 
-/** All backends have the same heap. */
+/** The size of all outcomes in this process. It is global, because all memory backends share one heap. */
 let bytesOfAll = 0
-/** A program may drop a backend without a close. */
+/**
+ * Subtracts a queue's bytes when it is garbage-collected, because a program may discard a backend without closing it.
+ */
 const dropped = new FinalizationRegistry<Usage>(({ bytes }) => {
   bytesOfAll -= bytes
 })

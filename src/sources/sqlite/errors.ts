@@ -1,5 +1,6 @@
 /**
- * Turns the errors of SQLite into those of this library.
+ * Classifies the errors of better-sqlite3 and `node:sqlite`, and converts them to Millrace errors with readable
+ * messages. The rest of the SQLite backend uses it to decide whether to retry, to report an outage, or to fail.
  */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -7,10 +8,10 @@ import { BackendError, BackendUnavailableError, MillraceError } from '../../cont
 import { diskOf, ReserveError } from './file/disk.ts'
 
 const NO_ROOM = 'has no room left on its disk'
-/** Even a read needs so much for the index of the log. */
+/** The free disk space that SQLite needs even for a read, to create the WAL index (the `-shm` file). */
 const MIN_FREE_BYTES = 32 * 1024
 
-/** Describes a problem with a file, by the code of SQLite and its number (https://sqlite.org/rescode.html). */
+/** The message text for each SQLite result code, with the code's name and number (https://sqlite.org/rescode.html). */
 const PROBLEMS: readonly (readonly [code: string, number: number, problem: string])[] = [
   ['SQLITE_PERM', 3, 'may not be accessed'],
   ['SQLITE_READONLY', 8, 'cannot be written to'],
@@ -21,7 +22,7 @@ const PROBLEMS: readonly (readonly [code: string, number: number, problem: strin
   ['SQLITE_NOTADB', 26, 'is not a SQLite database'],
 ]
 
-/** The codes with which a repeat fails in the same way, until a person repairs the file or the program. */
+/** The result codes of permanent errors. A retry fails the same way until someone repairs the file or the program. */
 const LASTING: readonly (readonly [code: string, number: number])[] = [
   ['SQLITE_ERROR', 1],
   ['SQLITE_PERM', 3],
@@ -43,32 +44,38 @@ interface Coded {
 
 const passingErrors = new WeakSet<Error>()
 
-/** Marks a refusal that may pass, such as a full disk. */
+/** Marks an error as transient, such as a full disk. See `asOutageIfPassing`. */
 export function passing(error: BackendError): BackendError {
   passingErrors.add(error)
   return error
 }
 
 /**
- * Turns a refusal that may pass into an outage, which the engine waits out. Otherwise a refused claim would end its consumer, and a refused
- * result would make its step run again.
+ * Converts a transient error to `BackendUnavailableError`, which the engine retries. As a plain `BackendError`, a
+ * failed claim would stop its consumer, and a failure to store a result would make a workflow step run again.
  */
 export function asOutageIfPassing(error: MillraceError): MillraceError {
   return passingErrors.has(error) ? new BackendUnavailableError(error.message, { cause: error }) : error
 }
 
-/** Another connection holds the lock, or the caller uses this one. The statement changed nothing, and a later try may succeed. */
+/**
+ * Whether a statement failed because another connection holds the lock, or because the user is using the shared
+ * connection. The statement has changed nothing, and can be retried.
+ */
 export function isBusy(error: unknown): boolean {
   if (isInTransaction(error) || isInUse(error)) return true
   return hasCode(error, 'SQLITE_BUSY', 5) || hasCode(error, 'SQLITE_LOCKED', 6) || hasCode(error, 'SQLITE_PROTOCOL', 15)
 }
 
-/** The caller has begun a transaction on this connection. */
+/** Whether `BEGIN` failed because the user already has a transaction open on this connection. */
 export function isInTransaction(error: unknown): boolean {
   return textOf(error).includes('within a transaction')
 }
 
-/** `BackendUnavailableError` if the database is locked, and otherwise `BackendError`. */
+/**
+ * Converts a SQLite error to `BackendUnavailableError` if the database is locked or busy, and to `BackendError`
+ * otherwise.
+ */
 export function asBackendError(error: unknown, path: string): MillraceError {
   if (error instanceof MillraceError) return error
   if (isInTransaction(error))
@@ -82,7 +89,7 @@ function problemOf(error: unknown, path: string): string {
   if (error instanceof ReserveError) return NO_ROOM
   if (hasCode(error, 'SQLITE_CANTOPEN', 14) && !existsSync(dirname(path)))
     return 'cannot be opened, because its directory does not exist'
-  // SQLite reports a full disk in these ways too, if it cannot make the log or its index.
+  // A full disk can also appear as `IOERR` or `CANTOPEN`, when SQLite fails to create the write-ahead log or its index.
   const mayBeFull = isFull(error) || hasCode(error, 'SQLITE_IOERR', 10) || hasCode(error, 'SQLITE_CANTOPEN', 14)
   const disk = mayBeFull && path !== ':memory:' ? diskOf(dirname(path)) : undefined
   if (disk && disk.freeBytes < MIN_FREE_BYTES)
@@ -96,24 +103,32 @@ export function isFull(error: unknown): boolean {
 
 function isLasting(error: unknown): boolean {
   const { code, errcode } = (error ?? {}) as Coded
-  // The extended codes of `SQLITE_READONLY` describe a moment, such as the recovery of the log.
+  // Match only the plain `SQLITE_READONLY`. Its extended codes describe temporary states, such as a recovery of the
+  // log.
   if (code === 'SQLITE_READONLY' || errcode === 8) return true
-  // A row is damaged, or the caller has closed the database that it shares with us.
+  // A `SyntaxError` means that a row has corrupt JSON. "is not open" means that the user has closed the shared
+  // database.
   if (error instanceof SyntaxError || textOf(error).endsWith('is not open')) return true
   return LASTING.some(([name, number]) => hasCode(error, name, number))
 }
 
-/** The caller reads rows one by one, on a connection that it shares with us. */
+/** Whether the shared connection is busy because the user is iterating over the rows of a query. */
 function isInUse(error: unknown): boolean {
   return textOf(error).includes('busy executing')
 }
 
-/** Asks for no class, because under Jest the errors of Node's own modules belong to another realm. */
+/**
+ * Returns the message of an error. It avoids `instanceof Error`, because under Jest the errors of Node's modules come
+ * from another realm.
+ */
 export function textOf(error: unknown): string {
   return String((error as Error | undefined)?.message ?? error)
 }
 
-/** better-sqlite3 gives the name of a code, `node:sqlite` its number. Either may be an extended code. */
+/**
+ * Whether an error has the given result code, or an extended code of it. better-sqlite3 reports the code's name, and
+ * `node:sqlite` its number.
+ */
 function hasCode(error: unknown, name: string, number: number): boolean {
   const { code, errcode } = (error ?? {}) as Coded
   return typeof errcode === 'number' ? (errcode & 0xff) === number : typeof code === 'string' && code.startsWith(name)

@@ -1,13 +1,14 @@
 /**
- * Sends hints to waiting consumers: at once after a commit of this process, and within {@link POLL_MS} after a commit
- * of another one. `file/log-watch.ts` mostly cuts that wait short.
+ * Wakes waiting consumers when a queue changes, by sending them hints. `SqliteBackend` reports its own commits here
+ * immediately. Commits of other processes are found by polling every {@link POLL_MS}, or sooner through
+ * `file/log-watch.ts`.
  *
- * SQLite sends no notifications, but `data_version` changes with every commit of another connection
- * (https://sqlite.org/pragma.html#pragma_data_version). To read it takes about a microsecond and no lock. When it has
- * changed, this file compares the counters in the rows of the queues with those that it saw before.
+ * SQLite has no notifications, but `data_version` changes with every commit of another connection
+ * (https://sqlite.org/pragma.html#pragma_data_version). Reading it takes about a microsecond and no lock. When it has
+ * changed, the counters in each queue's row are compared with their previous values.
  *
- * The poll also notices when the host has slept or its clock was set. Timers miss that time, so they would fire too
- * late.
+ * The poll also detects that the host was suspended or its clock was set forward. The consumers' timers do not count
+ * that time, and would fire too late.
  */
 import { performance } from 'node:perf_hooks'
 import { clearInterval, setInterval } from 'node:timers'
@@ -25,21 +26,30 @@ import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.ts'
 
 const POLL_MS = 20
 
-/** How many watched messages one poll reads. The next poll reads the others. */
+/** The maximum number of watched messages that one poll checks. Later polls check the rest. */
 const MAX_CHECKED = 500
-/** The number of watched messages up to which all are read after each commit. */
+/**
+ * With at most this many watched messages, they are checked as soon as the log watch sees a commit, and not only at the
+ * next poll.
+ */
 const FEW_WATCHED = 10
 
-/** Selects the claims whose cancel was requested, and those that a retry has ended since a count of `cancels`. */
+/**
+ * Selects the claims whose cancellation was requested, and the claims that `queue.retry()` has revoked since the given
+ * value of `cancels`.
+ */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
   WHERE queue = ? AND state = 2 AND dueAt IS NOT NULL AND isCancelRequested = 1
   UNION ALL SELECT id FROM millrace_reclaims WHERE queue = ? AND cancels > ?`
 const PENDING = 'SELECT 1 FROM millrace_messages WHERE queue = ? AND id = ? AND state < 3'
 
 interface Board extends HintBoard {
-  /** The row of the queue at the last hint. */
+  /** The queue's row as it was when hints were last published. */
   seen?: Readonly<QueueRow>
-  /** How many of the first ids in `watched` may have ended in another process. */
+  /**
+   * How many ids at the start of `watched` still need checking, because another process may have finished those
+   * messages.
+   */
   unchecked?: number
 }
 
@@ -49,12 +59,12 @@ export class SqliteHints {
   readonly #boards = new Map<string, Board>()
   readonly #logWatch = new LogWatch(() => this.#lookEarly())
   #timer: NodeJS.Timeout | undefined
-  /** The last `data_version`, and its connection: versions of two connections cannot be compared. */
+  /** The last `data_version` and the connection that read it. Values from different connections cannot be compared. */
   #last: { readonly statements: Statements; readonly version: unknown } | undefined
   #isDown = false
-  /** A lock is an outage only after `busyTimeoutMs`. */
+  /** When the polls started failing. A locked file is only reported as an outage after `busyTimeoutMs`. */
   #failsSince: number | undefined
-  /** How far the clock of the host was ahead of that of the timers, at the last commit or poll. */
+  /** The difference between the host's clock and the monotonic clock, at the last commit or poll. */
   #clockOffset: number | undefined
 
   constructor(connection: Connection, busyTimeoutMs: number) {
@@ -115,7 +125,8 @@ export class SqliteHints {
       this.#failsSince ??= performance.now()
       if (isBusy(error) && performance.now() - this.#failsSince < this.busyTimeoutMs) return
       const reason = asBackendError(error, this.connection.target.path)
-      // A file that has never worked is a mistake in the setup, and not an outage.
+      // If the file has never worked, report the error as it is. It is then a configuration mistake, and should not be
+      // waited out as an outage.
       const hasWorked = this.#clockOffset !== undefined
       if (!this.#isDown) this.#publishToAll({ kind: 'down', error: hasWorked ? asOutageIfPassing(reason) : reason })
       this.#isDown = true
@@ -123,8 +134,8 @@ export class SqliteHints {
   }
 
   /**
-   * Looks for changes before the next poll, and returns whether another connection has committed. Leaves errors to that
-   * poll.
+   * Checks for changes ahead of the next poll, and returns whether another connection has committed. Errors are ignored
+   * here, because the poll reports them.
    */
   #lookEarly(): boolean {
     try {
@@ -138,7 +149,8 @@ export class SqliteHints {
   /** Publishes the hints for the commits of other connections. Returns whether the file has changed. */
   #readChanges(statements: Statements): boolean {
     const version = dataVersionOf(statements)
-    // The owner of a shared database writes on this connection, which does not change the version.
+    // Always read the rows of a shared in-memory database. The user writes through this same connection, which does not
+    // change `data_version`.
     const isSame = this.#last?.statements === statements && this.#last.version === version
     if (!isSame || this.connection.target.shared) this.#readRows(statements)
     this.#last = { statements, version }
@@ -156,7 +168,7 @@ export class SqliteHints {
     for (const [queue, board] of [...this.#boards]) {
       const row = statements.of(SELECT_QUEUE).get(queue) as QueueRow | undefined
       if (row) this.#publishOthers(board, row, statements)
-      // Another process has removed the queue.
+      // The row is gone, so another process has removed the queue. Wake everyone who waits for it.
       else if (board.seen) board.publish({ isReady: true, dueAt: NEVER, cancelled: [], ended: [...board.watched] }, 0)
     }
   }
@@ -182,7 +194,10 @@ function endingsIn({ ends, deaths, purged, dropped, cancelled, expired }: QueueR
   return ends + deaths + purged + dropped + cancelled + expired
 }
 
-/** Reads some of the watched messages, and publishes those that have ended. The others move to the end of `watched`. */
+/**
+ * Checks a batch of the watched messages, and publishes hints for those that have finished. The others move to the end
+ * of `watched`, so that the next batch is different.
+ */
 function checkWatched(board: Board, statements: Statements): void {
   const { watched, seen, unchecked = 0 } = board
   if (unchecked === 0 || !seen) return

@@ -1,7 +1,9 @@
 /**
- * Waits for a locked file with timers, because a wait inside SQLite would block this thread.
+ * Retries work on a locked SQLite file, with a backoff on timers. SQLite's own busy timeout would block the event loop.
+ * `SqliteBackend` uses it for reads, and `GroupCommit` uses the same backoff for writes.
  *
- * Even a read meets a lock: the last connection to close takes the whole file for a moment, to remove the log.
+ * Even a read can find the file locked, because the last connection to close locks it briefly to remove the write-ahead
+ * log.
  */
 import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers'
@@ -11,7 +13,9 @@ import { isBusy } from './errors.ts'
 const FIRST_PAUSE_MS = 1
 const MAX_PAUSE_MS = 20
 
-/** A growing pause. It is random, so that processes which wait for the same lock do not try at the same time. */
+/**
+ * Returns an exponential backoff with jitter, so that processes waiting for the same lock do not retry simultaneously.
+ */
 export function pauseMsAfter(tries: number): number {
   return Math.min(FIRST_PAUSE_MS * 2 ** tries, MAX_PAUSE_MS) * (0.5 + Math.random() / 2)
 }

@@ -1,5 +1,7 @@
 /**
- * Enqueues, acks and cancels on a connection of the caller, inside its transaction.
+ * Runs enqueues, acks and cancels on the user's own SQLite connection, inside the user's transaction. This is how
+ * `enqueueIn` and `ackIn` commit or roll back together with the application's data. `SqliteBackend` attaches the result
+ * of `ownTransactionOf` to its drivers.
  */
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver/driver.ts'
 import { InvalidOptionError } from '../../contract/errors/errors.ts'
@@ -34,10 +36,13 @@ type Needs = { readonly needsTransaction?: true }
 
 /** The prepared statements of each connection. */
 const prepared = new WeakMap<object, Statements>()
-/** The files that each connection had open at its first request. */
+/**
+ * The database files that each user connection had open at its first request, to detect when they are deleted or
+ * replaced.
+ */
 const files = new WeakMap<object, OpenFiles>()
 
-/** The requests that one queue takes inside a transaction of the caller. */
+/** Creates the synchronous operations that one queue offers inside a user's transaction. */
 export function ownTransactionOf(queue: string, backend: Connection): OwnTransaction {
   const { target, secondCopy } = backend
   const checked = new WeakSet<object>()
@@ -46,7 +51,8 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
   function performAlone<T>(database: SqliteDatabase, operation: Operation<T>): T {
     secondCopy.checkIfDue()
     const value = perform(database, queue, operation)
-    // Only after a write is the caller's transaction sure to have the lock.
+    // Check the locks after the operation, because the user's transaction may not take the write lock until its first
+    // write.
     secondCopy.checkLocks('caller')
     return value
   }
@@ -81,7 +87,9 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
   }
 }
 
-/** If `work` throws, only its own changes are undone. */
+/**
+ * Runs `work` in a savepoint. If it throws, only its own changes are rolled back, and the user's transaction continues.
+ */
 function inSavepoint<T>(database: SqliteDatabase, work: () => T): T {
   database.exec('SAVEPOINT millrace')
   try {
@@ -104,7 +112,10 @@ function perform<T>(database: SqliteDatabase, queue: string, operation: Operatio
   return value
 }
 
-/** Throws unless the connection is to the file of the backend. No consumer would find a message in another file. */
+/**
+ * Throws unless the user's connection points to the backend's file, and uses the same package. A message written to
+ * another file would never reach a consumer.
+ */
 function checkConnection(connection: object, target: Target): void {
   if (connection === target.shared) return
   const file = isOpenDatabase(connection) && fileAt(pathOf(connection))
@@ -117,12 +128,15 @@ function checkConnection(connection: object, target: Target): void {
   }
 }
 
-/** Throws if the connection has lost the file or its log. Before its first request, only the backend can know of a loss. */
+/**
+ * Throws if the file or the log of the user's connection was deleted or replaced. At the connection's first request
+ * there is nothing to compare with, so the backend's own files are checked instead.
+ */
 function checkFiles(database: SqliteDatabase, backend: Connection): void {
   const known = files.get(database)
   const loss = known?.findLoss()
   if (loss) throw loss
-  // A file without a log gets one when the backend opens it.
+  // If the file had no log at the last check, record its files again. It gets a log once the backend opens it.
   if (known?.hasLog) return
   backend.checkFiles()
   checkNoDeletedIndex(backend.target.path)

@@ -1,8 +1,8 @@
 /**
- * Reads the target of `sqliteBackend`: a path, a URL or an open database.
+ * Parses and validates the first argument of `sqliteBackend`: a path, a URL or an open database.
  *
- * Older releases took any text for a path. So a file with the very name `sqlite:jobs.db` may hold messages, and it wins
- * over the file that its name means.
+ * Older releases treated any string as a literal path. So a file that is literally named `sqlite:jobs.db` may hold
+ * messages. If such a file exists, it is used instead of `jobs.db`, with a warning.
  */
 import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
@@ -27,10 +27,13 @@ export function readDatabase(given: string | URL | SqliteDatabase): Located<stri
   throw given === undefined ? wrongKind(given, EXPECTED, FIELD) : new InvalidOptionError(FIELD, given, EXPECTED)
 }
 
-/** Makes a path absolute now, because the process may change its directory before the file is opened. */
+/**
+ * Resolves a path or URL to an absolute path. This happens now, because the process may change its working directory
+ * before the file is opened.
+ */
 export function readPath(given: string): Located<string> {
   if (given === MEMORY) return { database: MEMORY, warnings: [] }
-  // The command of an older release took all behind `sqlite:` for a path.
+  // The CLI of older releases treated everything after `sqlite:` as a literal path, so look for that file too.
   const literals = [given, given.replace(/^sqlite:/, '')]
   const existing = literals.find((path) => existsSync(path) && statSync(path).isFile())
   if (existing === undefined) return { database: meantBy(given), warnings: [] }
@@ -81,7 +84,10 @@ function pathOfFileUrl(url: string): string {
   }
 }
 
-/** `sqlite:///jobs.db` is a relative path for some tools, and an absolute one for others. */
+/**
+ * Throws if a URL such as `sqlite:///jobs.db` is ambiguous. Some tools read it as a relative path, and others as an
+ * absolute path.
+ */
 function checkThreeSlashes(absolute: string): void {
   const relative = absolute.slice(1)
   if (existsSync(absolute)) return

@@ -1,6 +1,9 @@
 /**
- * One transaction: its time, and the queues that it changes. After a rollback the object is thrown away, so an operation can
- * run again in a new one.
+ * The state of one SQLite transaction: its timestamp, and a `SqliteQueue` for each queue that it touches. It also
+ * compensates for jumps of the host's clock.
+ *
+ * `GroupCommit` and `own-transaction.ts` create one per transaction. It is discarded after a rollback, so an operation
+ * can run again on fresh state.
  */
 import { performance } from 'node:perf_hooks'
 import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.ts'
@@ -9,15 +12,18 @@ import { checkVersion } from './schema.ts'
 import { SqliteQueue } from './statements/sqlite-queue.ts'
 
 /**
- * Reads the clock of the host, which is the same for all processes that share the file. SQLite reads it, so a process
- * with a fake `Date` ends no lease of the others.
+ * Reads the host's clock, which all processes that use the file share. Reading it through SQLite means that a process
+ * with a fake `Date` cannot expire the leases of others.
  */
 export const SELECT_NOW = `SELECT CAST(round(unixepoch('subsec') * 1000) AS INTEGER) AS now`
 const SELECT_HEAD = `${SELECT_NOW}, version, clock FROM millrace_meta`
 const UPDATE_CLOCK = 'UPDATE millrace_meta SET clock = ?'
 const MOVE_LEASES = `UPDATE millrace_messages SET dueAt = dueAt + ?
   WHERE queue IN (SELECT id FROM millrace_queues) AND state = 2 AND dueAt IS NOT NULL`
-/** The cooldowns and the starts in `lifecycle/gate.ts`. */
+/**
+ * Shifts the cooldowns and the rate windows (see `lifecycle/gate.ts`) of all keys. `MOVE_GATES` does the same for the
+ * queues.
+ */
 const MOVE_KEY_QUEUES = `UPDATE millrace_lines SET restsUntil = restsUntil + ? * (restsUntil > 0),
   dueAt = dueAt + ?, starts = ${movedStarts('starts')} WHERE queue IN (SELECT id FROM millrace_queues)`
 const MOVE_GATES = `UPDATE millrace_queues SET nextDueAt = 0, gate = json_set(gate,
@@ -46,7 +52,10 @@ export class Transaction {
   readonly #dataVersion: unknown
   #lastQueues: ReadonlyMap<string, SqliteQueue> | undefined
 
-  /** `last` is the last commit on a connection that no other code uses. If no other connection has written since, its queues are up to date. */
+  /**
+   * `last` is the previous committed transaction, on a connection that only the backend uses. Its cached queues are
+   * reused if no other connection has written since.
+   */
   constructor(statements: Statements, last?: Transaction) {
     this.statements = statements
     this.#dataVersion = dataVersionOf(statements)
@@ -54,7 +63,7 @@ export class Transaction {
       last?.statements === statements && last.#dataVersion === this.#dataVersion ? last.#queues : undefined
     const uptime = Math.round(UPTIME_ORIGIN + performance.now())
     const [now, version, clock] = statements.row(SELECT_HEAD) as [number, number, number | null]
-    // Another process may have changed the tables since this one opened them.
+    // Check the version again, because another process may have upgraded the file since this process opened it.
     checkVersion(statements.database, version)
     this.now = now
     this.#followClock(clock, now - uptime)
@@ -81,21 +90,23 @@ export class Transaction {
   /** Writes the rows of the queues that have changed. */
   save(): void {
     for (const queue of this.#queues.values()) queue.save()
-    // Otherwise each transaction would keep all earlier ones in memory.
+    // Drop the reference, or each transaction would keep the whole chain of earlier ones in memory.
     this.#lastQueues = undefined
   }
 
   /**
-   * If the clock has jumped, moves the ends of all leases by the same time, so that no live claim expires. A jump back moves
-   * cooldowns and the starts that count for a rate too, or it would close a queue for that long. A jump forward does not,
-   * because after a sleep of the host that time has really passed.
+   * Detects a jump of the host's clock, and shifts all leases by the same amount, so that no live claim expires.
+   * `clock` is the current offset between the host's clock and its uptime, and `stored` is the offset in the file.
    *
-   * The first process that notices the jump does this. A process that has just started does not, because for it a
-   * restart of the host looks the same.
+   * A backward jump also shifts cooldowns and rate windows, which would otherwise block the queue for that long. A
+   * forward jump does not, because the host may have been suspended, and then the time has really passed.
+   *
+   * The first process that notices the jump applies it. A newly started process only stores the new offset, because it
+   * cannot tell a jump from a reboot.
    */
   #followClock(stored: number | null, clock: number): void {
     const { statements } = this
-    // Remember the clock only when it was read from the file, because this transaction may be rolled back.
+    // Only cache an offset that was read from the file. An offset that this transaction writes could be rolled back.
     if (stored !== null && Math.abs(clock - stored) <= CLOCK_TOLERANCE_MS) statements.clock = stored
     else {
       if (stored !== null && stored === statements.clock) {
@@ -106,7 +117,7 @@ export class Transaction {
           statements.of(MOVE_GATES).run(ms, ms)
         }
       }
-      // `MOVE_GATES` may have changed the rows of the queues.
+      // Discard the cached queues, because `MOVE_GATES` may have changed their rows.
       this.#lastQueues = undefined
       statements.of(UPDATE_CLOCK).run(clock)
     }

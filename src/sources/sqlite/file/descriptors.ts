@@ -1,11 +1,14 @@
 /**
- * Looks at the open files of this process, in all its threads. It finds none on Windows, or if `--permission` hides `/dev/fd`.
+ * Helpers that inspect the open file descriptors of this process, across all threads, and their locks. The other files
+ * of this folder use them to detect deleted files and a second copy of SQLite.
+ *
+ * No descriptors are found on Windows, or if `--permission` denies access to `/dev/fd`.
  */
 import { closeSync, fstatSync, lstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs'
 
 export const MAY_MISS = { throwIfNoEntry: false } as const
 
-/** Identifies the file that is at a path now. */
+/** Returns the device and inode of the file that is currently at `path`, or `undefined` if there is none. */
 export function fileAt(path: string): string | undefined {
   return path === ':memory:' ? undefined : identityOf(statSync(path, MAY_MISS))
 }
@@ -22,7 +25,7 @@ export function allDescriptors(): number[] {
   }
 }
 
-/** The descriptors that this process has of a file. */
+/** Returns the descriptors that this process has open for a file. `identity` comes from `fileAt`. */
 export function descriptorsOf(
   identity: string | undefined,
   { isDeleted = false, among = identity === undefined ? [] : allDescriptors() } = {},
@@ -32,20 +35,23 @@ export function descriptorsOf(
       const file = fstatSync(descriptor)
       return (file.nlink === 0) === isDeleted && identityOf(file) === identity
     } catch {
-      // The listing had a descriptor of its own.
+      // The descriptor is closed by now, such as the one that was used to list `/dev/fd`.
       return false
     }
   })
 }
 
-/** The entry of a descriptor has the rights with which its file was opened. */
+/** Whether a descriptor was opened for writing. The mode of its entry in `/dev/fd` shows that. */
 export function isWritable(descriptor: number): boolean {
   return ((lstatSync(`/dev/fd/${descriptor}`, MAY_MISS)?.mode ?? 0) & 0o200) !== 0
 }
 
 const listed = Buffer.alloc(1_024)
 
-/** The locks that were taken through a descriptor. Only Linux lists them. The list stays open, because each commit reads it. */
+/**
+ * Reads the file locks that were taken through one descriptor, from `/proc/self/fdinfo`. This only works on Linux. The
+ * `fdinfo` file is kept open, because it is read for every commit.
+ */
 export class LockList implements Disposable {
   readonly descriptor: number
   readonly #list: number | undefined
@@ -57,7 +63,10 @@ export class LockList implements Disposable {
     } catch {}
   }
 
-  /** Has a line such as `lock: 1: POSIX ADVISORY WRITE 4711 fe:00:42 120 120` for each lock. */
+  /**
+   * Returns the `fdinfo` text, which has a line such as `lock: 1: POSIX ADVISORY WRITE 4711 fe:00:42 120 120` for each
+   * lock.
+   */
   read(): string {
     if (this.#list === undefined) return ''
     try {

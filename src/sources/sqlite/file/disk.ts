@@ -1,9 +1,13 @@
 /**
- * Measures the disk of a database. `disk-reserve.ts` says why a part of it stays free.
+ * Measures the size and the free space of the disk that holds a database. `disk-reserve.ts` uses it to keep some space
+ * free, and `space.ts` to report the remaining capacity.
  */
 import { statfsSync } from 'node:fs'
 
-/** SQLite leaves this much of its disk free, or an eighth of a smaller disk. @limit A queue */
+/**
+ * The SQLite backend keeps this much disk space free, or an eighth of the disk if that is less, so that messages can
+ * still be deleted. @limit A queue
+ */
 const RESERVE_BYTES = 8 * 1024 * 1024
 
 interface Disk {
@@ -12,7 +16,9 @@ interface Disk {
   readonly reserveBytes: number
 }
 
-/** `undefined` if the file system does not tell. */
+/**
+ * Returns the measurements of the disk that contains `path`, or `undefined` if the file system does not report them.
+ */
 export function diskOf(path: string): Disk | undefined {
   try {
     const { bsize, blocks, bavail, bfree } = statfsSync(path)
@@ -23,5 +29,8 @@ export function diskOf(path: string): Disk | undefined {
   }
 }
 
-/** No `MillraceError`, so that the operations of the transaction run again one by one. */
+/**
+ * Thrown when a transaction would use reserved disk space. It is deliberately not a `MillraceError`, so that
+ * `GroupCommit` retries the transaction's operations one by one.
+ */
 export class ReserveError extends Error {}

@@ -1,13 +1,22 @@
 /**
- * Lets a busy connection check its three files with one `stat`. To delete, rename or replace a file changes the time stamp of
- * its folder, and to write to the file does not.
+ * A shortcut for `OpenFiles`, which checks before each commit that the three database files still exist. During rapid
+ * commits, one `stat` of the folder replaces three of the files.
+ *
+ * That works because deleting, renaming or replacing a file changes the folder's timestamp, while writing to a file
+ * does not.
  */
 import { type Stats, statSync } from 'node:fs'
 import { performance } from 'node:perf_hooks'
 
-/** The files themselves get a check at least so often, which also reads the size of the log. */
+/**
+ * The shortcut applies for at most this long after a full check of the files. The full check also reads the size of the
+ * log.
+ */
 const MAX_TRUST_MS = 2
-/** Two changes within one tick of the file system's clock get the same stamp. So a stamp counts only after this time. */
+/**
+ * Two changes within one tick of the file system's clock get the same timestamp. So a timestamp is only trusted once it
+ * has been stable for this long.
+ */
 const TICK_MS = 50
 
 export class FolderStamp {
@@ -20,7 +29,10 @@ export class FolderStamp {
     this.folder = folder
   }
 
-  /** Whether the folder has the same files as at the last answer `false`. After that answer, the caller must check the files. */
+  /**
+   * Returns `true` if the folder's files are certainly the same as when this method last returned `false`. After
+   * `false`, the caller must check the files themselves.
+   */
   isUnchanged(): boolean {
     const now = performance.now()
     const isUnchanged = now - this.#checkedAt < MAX_TRUST_MS && this.#hasSameStamp()
@@ -30,7 +42,7 @@ export class FolderStamp {
 
   #hasSameStamp(): boolean {
     const stamp = statSync(this.folder, { throwIfNoEntry: false })
-    // A file system that counts whole seconds has a longer tick.
+    // Do not trust a timestamp in whole seconds, because that file system's tick is longer than `TICK_MS`.
     if (!stamp || stamp.ctimeMs % 1000 === 0) return false
     if (stamp.ctimeMs === this.#stamp?.ctimeMs && stamp.ino === this.#stamp.ino)
       return this.#checkedAt - this.#firstSeenAt > TICK_MS

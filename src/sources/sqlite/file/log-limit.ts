@@ -1,26 +1,30 @@
 /**
- * Keeps the log of the database short.
+ * Limits the size of SQLite's write-ahead log. `Connection.begin` checks the limit before each transaction.
  *
- * SQLite starts the log again only if no commit came while it copied the log into the file. With several busy processes that
- * never happens. So past {@link MAX_LOG_BYTES} each of them stops writing until one has emptied the log.
+ * SQLite only resets the log if no commit happens during a checkpoint. With several busy processes, that is never the
+ * case. So once the log exceeds {@link MAX_LOG_BYTES}, every process pauses its writes until one of them has truncated
+ * it.
  */
 import { performance } from 'node:perf_hooks'
 import type { Statements } from '../database.ts'
 
 /**
- * When the log has this many bytes, SQLite copies them into the file. A busy queue writes the same few pages again and again,
- * so a longer log means fewer copies.
+ * The log size at which SQLite runs an automatic checkpoint. A busy queue rewrites the same few pages, so a larger log
+ * means that each page is copied less often.
  */
 export const CHECKPOINT_BYTES = 16_000_000
 const MAX_LOG_BYTES = 20_000_000
-/** How long writers wait for a reader that still needs the log. Then they go on, and the log grows until that reader ends. */
+/**
+ * How long writers wait for a reader that blocks the checkpoint. After that they continue, and the log grows until the
+ * reader's transaction finishes.
+ */
 const READER_WAIT_MS = 250
 
 const EMPTY_LOG = 'PRAGMA wal_checkpoint(TRUNCATE)'
 
 export class LogLimit {
   readonly onLongReader: () => void
-  /** The page of the log at which a reader has stopped the copy, and since when. */
+  /** The log page at which a reader is blocking the checkpoint, and since when. */
   #stop: { readonly page: number; readonly since: number } | undefined
 
   constructor(onLongReader: () => void) {
@@ -32,10 +36,10 @@ export class LogLimit {
     return logBytes > MAX_LOG_BYTES
   }
 
-  /** Tries to empty the log. Returns whether a transaction may begin. */
+  /** Tries to truncate the log. Returns whether the next transaction may begin. */
   shorten(statements: Statements, logBytes: number): boolean {
     const [pages, copied] = copyLog(statements)
-    // Another connection copies the log.
+    // A negative page count means that another connection is running a checkpoint.
     if (pages < 0) return this.#hasWaitedOut
     if (copied === pages) {
       this.#stop = undefined
@@ -51,13 +55,17 @@ export class LogLimit {
   }
 }
 
-/** Returns how many pages the log has, and how many of them are in the file now. */
+/**
+ * Runs a truncating checkpoint. Returns the number of pages in the log, and how many of them have been copied into the
+ * database.
+ */
 export function copyLog(statements: Statements): [pages: number, copied: number] {
   try {
     const [, pages, copied] = statements.rows(EMPTY_LOG)[0] as [number, number, number]
     return [pages, copied]
   } catch {
-    // On a full disk the copy fails, while a transaction may still fit into the log. If not, it reports the cause.
+    // Ignore the error. On a full disk the checkpoint fails, but a transaction may still fit into the log. If it does
+    // not, that transaction reports the cause.
     return [0, 0]
   }
 }

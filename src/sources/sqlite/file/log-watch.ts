@@ -1,15 +1,22 @@
 /**
- * Notices a commit of another process before the next poll does, because the operating system reports each write to the log.
+ * Watches the write-ahead log with `fs.watch`, so that `SqliteHints` notices another process's commit before its next
+ * poll. This only reduces latency: if the watch fails, polling still finds every commit.
  *
- * The watch only saves time. Where it fails or reports nothing, the poll remains. The log is the one file that is safe to watch:
- * macOS opens a watched file, and to close the database or its index would drop SQLite's locks.
+ * The log is the only file that is safe to watch. On macOS a watch opens the file, and closing a descriptor of the
+ * database or the `-shm` file would release SQLite's locks.
  */
 import { type FSWatcher, watch } from 'node:fs'
 import { clearTimeout, setTimeout } from 'node:timers'
 
-/** A commit shows only after its sync. So looks follow a write with pauses that double up to this one. */
+/**
+ * A commit becomes visible only after its sync, some time after the write event. So the check is repeated with pauses
+ * that double up to this value.
+ */
 const MAX_PAUSE_MS = 8
-/** With more reports between two polls, the watch would slow down a busy process. It then stops for `COOLDOWN_POLLS`. */
+/**
+ * The maximum number of watch events between two polls. More would slow down a busy process, so the watch then stops
+ * for `COOLDOWN_POLLS` polls.
+ */
 const MAX_REPORTS = 50
 const COOLDOWN_POLLS = 25
 
@@ -20,12 +27,12 @@ export class LogWatch {
   #reports = 0
   #pollsToSkip = 0
 
-  /** `look` returns whether it has found a commit. */
+  /** `look` checks the database for a new commit, and returns whether it found one. */
   constructor(look: () => boolean) {
     this.look = look
   }
 
-  /** Starts the watch, unless it runs or cools down. */
+  /** Called at each poll. Starts the watch, unless it is already running or is in its cooldown. */
   onPoll(logPath: string | undefined): void {
     this.#reports = 0
     this.#pollsToSkip -= 1

@@ -1,10 +1,13 @@
 /**
- * Keeps better-sqlite3 from a file that the program holds with `node:sqlite`. `second-copy.ts` notices that too, but only after both
- * have used the log, and so perhaps after the first write.
+ * Prevents the backend from opening a file with better-sqlite3 while the application has it open with `node:sqlite`,
+ * which would lose commits. `Connection` runs this check before it opens the file. `second-copy.ts` detects the same
+ * problem, but possibly only after the first write.
  *
- * A descriptor does not show which package has opened it. So each holder but a backend counts, if the program has loaded `node:sqlite`
- * and not better-sqlite3.
- * A backend shows itself to all threads by a descriptor of the file's folder. One of the file itself would drop its locks at a close.
+ * A descriptor does not show which package opened it. So if the application has loaded `node:sqlite` and not
+ * better-sqlite3, any open descriptor of the file counts as a conflict, unless a Millrace backend is using the file.
+ *
+ * A backend announces itself to all threads by keeping a descriptor of the file's folder open. It cannot use the file
+ * itself, because closing that descriptor would release SQLite's locks.
  */
 import { closeSync, openSync, realpathSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -12,7 +15,7 @@ import { BackendError } from '../../../contract/errors/errors.ts'
 import { isLoadedByProgram } from '../database.ts'
 import { descriptorsOf, fileAt } from './descriptors.ts'
 
-/** The path for which this thread has opened each such descriptor. */
+/** Maps each folder descriptor that `markAsHeld` has opened in this thread to the path of its database. */
 const marks = new Map<number, string>()
 
 export function refuseSecondPackage(path: string): void {
@@ -26,14 +29,14 @@ export function refuseSecondPackage(path: string): void {
   )
 }
 
-/** Shows that a backend uses the file with better-sqlite3, until the result is disposed. */
+/** Announces that a backend is using the file through better-sqlite3, until the returned value is disposed. */
 export function markAsHeld(path: string): Disposable | undefined {
   try {
     const mark = openSync(folderOf(path), 'r')
     marks.set(mark, path)
     return { [Symbol.dispose]: () => marks.delete(mark) && closeSync(mark) }
   } catch {
-    // SQLite names a missing folder itself, and needs no right to read one.
+    // Ignore the error. SQLite reports a missing folder itself, and can work in a folder without read permission.
     return undefined
   }
 }

@@ -1,11 +1,15 @@
 /**
- * Reads how much more the database can take: until its disk is full, or until it has `max_page_count` pages.
+ * Computes the used and the free space of a SQLite database, for `backend.space()`. The limit is the free disk space or
+ * `max_page_count`, whichever is reached first.
  */
 import type { StoreSpace } from '../../../contract/driver/space.ts'
 import { prepare, type SqliteDatabase } from '../database.ts'
 import { diskOf } from './disk.ts'
 
-/** `path` is absent for a database in memory. The pages of deleted rows count as free, although the file keeps its size. */
+/**
+ * Returns the space of a database. `path` is `undefined` for an in-memory database. Pages of deleted rows count as
+ * free, although the file does not shrink.
+ */
 export function spaceOf(database: SqliteDatabase, path: string | undefined): StoreSpace {
   const pragma = (name: string): number => Object.values(prepare(database, `PRAGMA ${name}`).get() as object)[0]
   const bytesOf = (pages: string): number => Number(pragma(pages)) * Number(pragma('page_size'))

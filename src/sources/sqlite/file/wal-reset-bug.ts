@@ -1,9 +1,10 @@
 /**
- * SQLite up to 3.51.2 can lose a commit when one connection writes while another copies the log into the file
+ * Identifies the SQLite versions that have the "WAL-reset bug", so that `Connection` can warn about them. Up to 3.51.2,
+ * SQLite can lose a commit if one connection writes while another runs a checkpoint
  * (https://sqlite.org/wal.html#walresetbug).
  */
 
-/** The first patch release with the fix, by minor version. From 3.52 on all have it. */
+/** Maps a minor version to its first patch release with the fix. All versions from 3.52 on are fixed. */
 const FIXED_FROM: Readonly<Record<number, number>> = { 44: 6, 50: 7, 51: 3 }
 
 export function hasWalResetBug(version: string): boolean {

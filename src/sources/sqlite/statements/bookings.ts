@@ -1,5 +1,6 @@
 /**
- * The verb `book`: one row for each key of a shared limit.
+ * Stores the state of shared rate limits in SQLite, with one row for each key of a limit. `SqliteDriver.book` calls
+ * `bookIn`, which applies the algorithm of `lifecycle/bookings.ts` to that row.
  */
 import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
 import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.ts'

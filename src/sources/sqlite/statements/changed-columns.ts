@@ -1,17 +1,20 @@
 import type { Statements } from '../database.ts'
 
-/** Each connection keeps its statements. Past so many sets of columns, a new set writes all columns. */
+/**
+ * The maximum number of distinct `UPDATE` statements, since each connection caches them all. Beyond it, a new
+ * combination of columns writes the whole row.
+ */
 const MAX_STATEMENTS = 200
 
 /**
- * Updates only the columns of a row that have changed. To bind all values costs more than the write, and SQLite rewrites each index
- * that has a column of the statement.
+ * Builds and runs an `UPDATE` of only those columns of a row that have changed. Binding every value would cost more
+ * than the write itself, and SQLite updates each index that contains an assigned column.
  */
 export class ChangedColumns {
   readonly table: string
   readonly columns: readonly string[]
   readonly where: string
-  /** The statement for each set of columns. A set has one bit for each column. */
+  /** The SQL for each combination of changed columns, keyed by a bit mask. */
   readonly #statements = new Map<number, string>()
 
   constructor(table: string, columns: readonly string[], where: string) {
@@ -20,7 +23,10 @@ export class ChangedColumns {
     this.where = where
   }
 
-  /** `before` and `after` begin with the values of `columns`. `key` has the values of `where`. Returns whether any has changed. */
+  /**
+   * Writes the columns in which `after` differs from `before`, and returns whether there were any. Both arrays start
+   * with the values of `columns`, in order. `key` has the parameters of the `where` clause.
+   */
   update(statements: Statements, before: readonly unknown[], after: readonly unknown[], ...key: unknown[]): boolean {
     const { length } = this.columns
     const changed: unknown[] = []

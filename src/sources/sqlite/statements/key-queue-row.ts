@@ -1,4 +1,7 @@
-/** Reads and writes the row of a key queue. */
+/**
+ * Converts between a `KeyQueue` (the scheduling state of one key) and its row in `millrace_lines`, and writes that row.
+ * `SqliteKeyQueues` uses these functions.
+ */
 import type { KeyQueue } from '../../lifecycle/key-queues.ts'
 import { NEVER } from '../../lifecycle/message.ts'
 import type { Statements } from '../database.ts'
@@ -18,7 +21,7 @@ export type KeyQueueRow = readonly [
   key: string,
 ]
 
-/** Reads a `KeyQueueRow`. */
+/** Selects the rows of one queue, with the columns in the order of `KeyQueueRow`. */
 export const SELECT_KEY_QUEUES = `SELECT ${STORED}, key FROM millrace_lines WHERE queue = ?`
 
 const INSERT = `INSERT INTO millrace_lines (${STORED}, key, queue) VALUES (${STORED.map(() => '?')}, ?, ?)`

@@ -1,5 +1,6 @@
 /**
- * The statements that read the messages of each state in their order.
+ * The SQL that lists the messages of each state in order, and that lists and counts retries. `SqliteQueue` runs it for
+ * claims and paged listings, and `../copying.ts` reuses the sort orders.
  */
 import { CRASH_REASONS } from '../../../contract/reserved/reasons.ts'
 import type { Listed } from '../../lifecycle/order.ts'
@@ -10,7 +11,10 @@ interface Listing {
   readonly behind: string
 }
 
-/** The columns of `positionIn`, and a condition that lets a statement use an index. */
+/**
+ * For each state, the sort columns (matching `positionIn`), and the condition that makes SQLite use the state's partial
+ * index.
+ */
 export const LISTS = {
   ready: { condition: 'state = 0', order: ['rank', 'place', 'arrival'] },
   delayed: { condition: 'state = 1 AND dueAt IS NOT NULL', order: ['dueAt', 'arrival'] },
@@ -19,11 +23,11 @@ export const LISTS = {
 } as const
 
 export const LISTINGS = listings(READ_WAITING, READ_ANY)
-/** Without the payloads. */
+/** The same listings as `LISTINGS`, but without the payloads. */
 export const RECORD_LISTINGS = listings(READ_RECORD, READ_RECORD)
 
 const IS_NO_VICTIM = CRASH_REASONS.map((start) => `coalesce(json_extract(errors, '$[#-1]'), '') NOT GLOB '${start}*'`)
-/** As `waitsForRetry` of the contract. */
+/** The SQL form of `waitsForRetry` in `src/contract`. Keep the two in sync. */
 const RETRIES_IN = {
   delayed: 'INDEXED BY millrace_retries WHERE queue = ? AND state = 1 AND attempt > 1',
   ready: `INDEXED BY millrace_due_retries
@@ -50,7 +54,8 @@ function listings(readWaiting: string, readAny: string): Readonly<Record<Listed,
 function listing(state: Listed, read: string): Listing {
   const { condition, order } = LISTS[state]
   const select = `${read} WHERE queue = ? AND ${condition}`
-  // With `LIMIT ?` SQLite would plan the statement again for each value. It does not for an expression.
+  // Write `LIMIT +?`, which is an expression. With a bare `LIMIT ?`, SQLite would plan the statement again for each
+  // bound value.
   const rest = `ORDER BY ${order} LIMIT +?`
   return { first: `${select} ${rest}`, behind: `${select} AND (${order}) > (${order.map(() => '?')}) ${rest}` }
 }

@@ -1,4 +1,7 @@
-/** Reads and writes the row of a queue. */
+/**
+ * Defines a queue's row in `millrace_queues`, which holds its settings and counters. `SqliteQueue` copies the row at
+ * the start of a transaction, and writes back the changed columns at the end.
+ */
 import type { Counters } from '../../lifecycle/counters.ts'
 import type { Statements } from '../database.ts'
 import { ChangedColumns } from './changed-columns.ts'
@@ -7,13 +10,16 @@ export interface QueueRow extends Counters {
   readonly id: number
   settings: string
   isPaused: number
-  /** Grows when a message becomes ready, or is due earlier than before. Other processes poll this number. */
+  /**
+   * Incremented when a message becomes ready, or a new due time is set. Other processes poll it to know when to wake
+   * their consumers.
+   */
   wakes: number
-  /** Grows with each request to cancel a claimed message, and with each retry of one. */
+  /** Incremented by each transaction that cancels a claimed message, or revokes a claim through `queue.retry()`. */
   cancels: number
-  /** The earliest `dueAt` of the messages, or an earlier instant. */
+  /** A lower bound for the earliest `dueAt` of the queue's messages. */
   nextDueAt: number
-  /** The gate of the queue as JSON. Null if it is a new one. */
+  /** The `QueueGate` (the state of the rate limit and cooldown) as JSON. `null` while it is in its initial state. */
   gate: string | null
   /** The `CountedRange` of the history as JSON. Null unless the queue has had `history.maxBytes`. */
   counted: string | null
@@ -21,7 +27,10 @@ export interface QueueRow extends Counters {
   keyLimits: number
 }
 
-/** Each transaction copies the row. A spread of so many fields can be slow, and so can each later use of its result. */
+/**
+ * Copies the row field by field, once per transaction. Spreading this many fields can be slow, and can produce an
+ * object that is slow to access.
+ */
 export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
   return {
     settings: row.settings,
@@ -66,10 +75,13 @@ export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
 const FIELDS = Object.keys(copyQueueRow({} as QueueRow))
 export const SELECT_QUEUE = `SELECT ${FIELDS} FROM millrace_queues WHERE name = ?`
 
-/** All fields but the last, which is the id. */
+/** Updates any field of the row except the last, which is the id. */
 const COLUMNS = new ChangedColumns('millrace_queues', FIELDS.slice(0, -1), 'id = ?')
 
-/** Returns whether the row has changed. Both rows have their fields in the order of `SELECT_QUEUE`. */
+/**
+ * Writes the changed columns, and returns whether there were any. Both rows must have their fields in the order of
+ * `SELECT_QUEUE`.
+ */
 export function updateQueueRow(statements: Statements, before: Readonly<QueueRow>, row: Readonly<QueueRow>): boolean {
   return COLUMNS.update(statements, Object.values(before), Object.values(row), row.id)
 }

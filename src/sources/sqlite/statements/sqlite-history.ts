@@ -1,5 +1,6 @@
 /**
- * The history of one queue during one transaction. Each statement takes one seek in an index.
+ * Stores the history of finished messages in the table `millrace_history`. `SqliteQueue` creates one instance per
+ * transaction when the history is needed. Every statement is a single index lookup.
  */
 import type { StoredFinished } from '../../../contract/driver/driver.ts'
 import type { HistoryFilter, HistoryStore, Stamp } from '../../lifecycle/history.ts'
@@ -12,7 +13,7 @@ const COLUMNS = 'number, endedAt, id, key, details, result, bytes'
 const INSERT = `INSERT INTO millrace_history (queue, ${COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`
 const LAST_NUMBER = 'SELECT coalesce(max(number), 0) FROM millrace_history WHERE queue = ?'
 const OLDEST = 'SELECT number, endedAt FROM millrace_history WHERE queue = ? ORDER BY number LIMIT 1'
-/** `length` does not read a blob. */
+/** Measures one entry. SQLite's `length()` returns the size of a blob without reading it. */
 const MEASURE = `SELECT endedAt, length(CAST(id || coalesce(key, '') || details AS BLOB))
   + coalesce(length(result), 0) + coalesce(length(bytes), 0) AS bytes FROM millrace_history WHERE queue = ? AND number = ?`
 const DELETE = 'DELETE FROM millrace_history WHERE queue = ? AND number = ?'
@@ -28,7 +29,10 @@ type Row = [
   bytes: Bytes,
 ]
 
-/** Reads one row, because payloads may be large and the caller knows when its page is full. */
+/**
+ * Builds the query for the newest matching entry. It reads one row at a time, because payloads can be large, and only
+ * the caller knows when its page is full.
+ */
 function newestBy(column?: 'id' | 'key'): string {
   const filter = column ? `INDEXED BY millrace_history_by_${column} WHERE ${column} = ? AND` : 'WHERE'
   return `SELECT ${COLUMNS} FROM millrace_history ${filter} queue = ? AND number <= ? ORDER BY number DESC LIMIT 1`

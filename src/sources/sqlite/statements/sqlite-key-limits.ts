@@ -8,7 +8,10 @@ const WRITE = 'INSERT OR REPLACE INTO millrace_key_limits (queue, key, limits) V
 const DELETE = 'DELETE FROM millrace_key_limits WHERE queue = ? AND key = ?'
 const LIST = 'SELECT key, limits FROM millrace_key_limits WHERE queue = ? AND key > ? ORDER BY key LIMIT +?'
 
-/** The limits of the keys of one queue, during one transaction. Reads each key once at most. */
+/**
+ * Stores the limits of individual keys in `millrace_key_limits`, for one queue during one transaction. Reads are
+ * cached.
+ */
 export class SqliteKeyLimits implements KeyLimitStore {
   readonly statements: Statements
   readonly queue: QueueRow

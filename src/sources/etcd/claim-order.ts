@@ -1,16 +1,17 @@
 /**
- * Decides which of the waiting processes claims the next message, so that they do not all race for it.
+ * Staggers the waiting processes when a message becomes ready, so that they do not all race to claim it. `EtcdHints`
+ * uses the result to delay waking this process's consumers.
  *
- * The head of the queue shows each process who claimed last. The process whose last claim is the oldest goes first,
- * because it is most likely free. If it leaves the message, the next process follows a moment later. The order only
- * saves lost races: a claim out of turn is as good as any other.
+ * Every process sees through its watch who claimed last. The process whose last claim is the oldest goes first, because
+ * it is the most likely to be free. If it does not take the message, the next process follows a moment later. The order
+ * is only an optimisation: a claim out of order is still valid.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 
 export class ClaimOrder {
   readonly own: string
   readonly clock: Clock
-  /** The processes that have claimed, the one with the oldest claim first. */
+  /** The processes that have claimed a message, least recent first. */
   #holders: readonly string[] = []
   #fence = 0
 
@@ -19,15 +20,18 @@ export class ClaimOrder {
     this.clock = clock
   }
 
-  /** Records a change that `holder` has made. The change was a claim if the fence has risen. */
+  /** Records a change to the queue by the process `holder`. It was a claim if the fence has changed. */
   update(holder: string, fence: number): void {
     if (fence === this.#fence) return
     this.#fence = fence
-    // The processes before it left the message, so they are busy or gone.
+    // Drop the processes that were ahead of `holder`. They did not take the message, so they are busy or gone.
     this.#holders = [...this.#holders.slice(this.#holders.indexOf(holder) + 1), holder]
   }
 
-  /** How many turns this process waits. In each turn as many processes claim as there are ready messages. */
+  /**
+   * Returns how many turns this process should wait before it claims. In each turn, one process per ready message
+   * claims.
+   */
   turnsToWait(ready: number): number {
     const index = this.#holders.indexOf(this.own)
     // Processes that have never claimed come last, in random order because there may be many of them.

@@ -1,7 +1,9 @@
 /**
- * Deletes the record and the leases of a process that closes a queue.
+ * Revokes this process's etcd leases for a queue, and deletes its record of claims if that is empty. `Store.close`
+ * calls it.
  *
- * A lease that still has claims stays until it ends, because a client of the HTTP server may be at work on them.
+ * A lease that still has claims is left to expire, because a client of the HTTP server may still be processing those
+ * messages.
  */
 import type { EtcdClient } from './client/client.ts'
 import type { Leases } from './leases.ts'
@@ -10,7 +12,7 @@ import type { Replica } from './replica.ts'
 interface Leftovers {
   readonly replica: Replica
   readonly leases: Leases
-  /** Whether the process has sent a write. Otherwise it has no claims. */
+  /** Whether the process has ever sent a write. If not, it cannot have claims. */
   readonly hasWritten: boolean
   readonly isReachable: boolean
 }

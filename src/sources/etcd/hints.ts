@@ -1,11 +1,12 @@
 /**
- * Hints for the consumers of one queue, from one watch.
+ * Watches one queue on etcd, and turns the events into hints that wake its consumers. `EtcdBackend` creates one
+ * instance per open queue. The watch also keeps the queue's `Store` up to date. There are three kinds of events:
  *
- *   the head changes     consumers get the changes in it, and the store updates its replica
- *   a marker goes        the lease of a process has ended, so its claims have expired
- *   the wait list moves  another process has written, so it may be our turn
+ *   the head key changes       another transaction has committed: wake the consumers, and update the cache
+ *   a lease marker is deleted  a process's lease has expired, so its claims must be taken back
+ *   the wait list changes      another process has written, so it may be this process's turn
  *
- * Events are lost while the watch is down. So consumers read the queue each time that it starts.
+ * Events are lost while the watch is down, so the consumers read the queue again each time the watch starts.
  */
 import { Observable, type Subscriber } from 'rxjs'
 import type { Hint, LeaseState } from '../../contract/driver/driver.ts'
@@ -18,7 +19,10 @@ import { decodeHead, endOf } from './records.ts'
 import type { Store } from './store.ts'
 
 const RESTART_MS = 500
-/** While it watches, a program cannot end by itself. So this is short. */
+/**
+ * How often a temporary watch checks whether it is still needed. This is short, because an open watch keeps the process
+ * from exiting.
+ */
 const BRIEF_WATCH_MS = 1_000
 
 export class EtcdHints {
@@ -28,7 +32,10 @@ export class EtcdHints {
   readonly board = new HintBoard()
   readonly stream: Observable<Hint>
   #listeners = 0
-  /** The revision of the last removal. It deletes the head and then the markers, whose leases may have new claims by now. */
+  /**
+   * The revision at which the queue was last removed. A removal also deletes the lease markers. Those events must be
+   * ignored, because the leases are still alive and may have new claims.
+   */
   #removalRevision: number | undefined
   /** `undefined` until the watch has started or failed. */
   #isWatching: boolean | undefined
@@ -47,11 +54,14 @@ export class EtcdHints {
 
   onLeaseState(state: LeaseState): void {
     this.board.hints.next({ kind: 'lease', state })
-    // After this hint consumers check all claims that they hold.
+    // The `'up'` hint makes the consumers verify all the claims that they hold.
     if (state === 'expired' && this.#isWatching) this.board.hints.next({ kind: 'up' })
   }
 
-  /** Lets a process without consumers see when it is its turn to write, for as long as it competes. */
+  /**
+   * Starts a temporary watch in a process without consumers, so that it can see when it is its turn to write. The watch
+   * stops once the process no longer competes with other writers.
+   */
   watchBriefly(): void {
     if (this.#listeners > 0) return
     const watch = this.stream.subscribe()
@@ -122,7 +132,8 @@ export class EtcdHints {
       if (ready === 0) this.#cancelWake()
       else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.waitList.turnMs)
     } catch {
-      // A newer version has written the head. The consumers read the queue and get the error.
+      // The head is unreadable, as when a newer release has written it. Wake the consumers, so that their next claim
+      // reports the error.
       this.board.hints.next({ kind: 'ready' })
     }
   }

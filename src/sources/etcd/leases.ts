@@ -1,9 +1,10 @@
 /**
- * The etcd leases that keep the claims of one open queue alive.
+ * Grants, renews and revokes the etcd leases that keep this process's claims in one queue alive. Each `Store` has one
+ * instance.
  *
- * This class measures with its own monotonic clock when a lease ends, from the moment when its last confirmed renewal
- * was sent. Claims share a lease, so a new one gets only the rest of its term. A worn lease is renewed first, which keeps
- * that rest long.
+ * A lease's expiry is tracked on the local monotonic clock, counted from when its last confirmed renewal was sent.
+ * Claims share a lease, so a new claim only gets the lease's remaining time. To keep that close to the full length, a
+ * lease that was not renewed recently (a *worn* lease) is renewed before the claim.
  */
 
 import type { LeaseState } from '../../contract/driver/driver.ts'
@@ -14,25 +15,28 @@ import type { EtcdClient } from './client/client.ts'
 /** A lease that no claim has used for this time is revoked. */
 const IDLE_MS = 60_000
 const MIN_MS = 2_000
-/** A lease is worn after one check, or after this time. */
+/** The longest interval between two checks of a lease. A lease counts as worn one interval after its last renewal. */
 const MAX_CHECK_MS = 1_000
-/** How often a lease is checked before it ends. From a third of its time on, each check renews it until one is confirmed. */
+/**
+ * The number of checks per lease length. Once a third of the lease has elapsed, the checks try to renew it until one
+ * succeeds.
+ */
 const CHECKS = 10
 /**
- * Until a lease has only `HURRY_MS` left, its renewals are `RETRY_MS` apart, which is more than their deadline.
- * Calls that overlap would keep an idle process alive for the whole lease when the network is silent.
+ * While a lease has more than `HURRY_MS` left, renewal attempts are `RETRY_MS` apart, which is longer than their
+ * deadline. If the network is down, overlapping calls would keep an idle process alive for the whole lease.
  */
 const HURRY_MS = 8_000
 const RETRY_MS = 3_000
 const RENEWAL_DEADLINE_MS = 2_000
-/** A lease for an extension gets this much more time, so that other extensions can share it. */
+/** A lease that is granted to extend a claim gets this much extra time, so that other extensions can share it. */
 const EXTRA_MS = 1_000
 
 interface KeptLease {
   readonly id: string
   readonly ttlMs: number
   readonly isKeptAlive: boolean
-  /** When the lease ends, by the monotonic clock. */
+  /** When the lease expires, on the monotonic clock. */
   until: number
   usedAt: number
   /** When etcd last confirmed it. */
@@ -75,12 +79,15 @@ export class Leases {
     return this.#live.has(id)
   }
 
-  /** The lease that all claims of this length share. This class keeps it alive. */
+  /** Finds the continuously renewed lease that all claims of this length share. */
   findKeptAlive(ms: number): string | undefined {
     return this.#find(({ isKeptAlive, ttlMs }) => isKeptAlive && ttlMs === grantable(ms))
   }
 
-  /** A lease for an extension, which ends by itself. Otherwise the message of a dead process would come back too late. */
+  /**
+   * Finds a lease that is not renewed, and expires shortly after `ms`, for extending a claim. If such a lease were
+   * renewed, a dead process's message would return up to a whole extension late.
+   */
   findEndingIn(ms: number): string | undefined {
     const earliest = this.clock.now() + ms
     return this.#find(({ isKeptAlive, until }) => !isKeptAlive && until >= earliest && until <= earliest + 2 * EXTRA_MS)
@@ -94,20 +101,26 @@ export class Leases {
     return ms <= (kept.isKeptAlive ? kept.ttlMs : kept.until - this.clock.now())
   }
 
-  /** The instant at which a lease ends unless it is renewed, by the clock of the plans. */
+  /** Returns when a lease expires unless it is renewed, in the time of `sharedNow`. */
   endOf(id: string): number | undefined {
     const kept = this.#live.get(id)
     return kept && Math.floor(sharedTimeOf(kept.until))
   }
 
-  /** Counts from the answer of etcd. From the request, a lease would always be worn on a slow network. */
+  /**
+   * Whether a lease should be renewed before it gets a new claim. The age counts from etcd's response. Counted from the
+   * request, every lease would be worn on a slow network.
+   */
   isWorn(id: string, at: number): boolean {
     const kept = this.#live.get(id)
     if (!kept?.isKeptAlive) return false
     return at > sharedTimeOf(kept.confirmedAt) + checkMsOf(kept)
   }
 
-  /** Renews all leases. One by one, each could wear out while etcd renews the next. */
+  /**
+   * Renews all continuously renewed leases in parallel. If they were renewed in sequence, the first could be worn again
+   * before the last is done.
+   */
   async renewAll(): Promise<void> {
     const keptAlive = [...this.#live.values()].filter(({ isKeptAlive }) => isKeptAlive)
     await Promise.all(keptAlive.map((kept) => this.#renew(kept)))
@@ -128,7 +141,7 @@ export class Leases {
     this.#hasLost = false
   }
 
-  /** Drops a lease that has ended. */
+  /** Forgets a lease that has expired, and reports the loss if it was a continuously renewed lease. */
   lose(id: string): void {
     const kept = this.#live.get(id)
     if (!kept) return
@@ -142,14 +155,17 @@ export class Leases {
     return this.#live.size === 0
   }
 
-  /** Revokes the leases that no claim needs. The others end by themselves: a client of the HTTP server may still be at work. */
+  /**
+   * Stops all renewals, and revokes the leases that no claim needs. The others are left to expire, because a client of
+   * the HTTP server may still be processing their messages.
+   */
   async close(isNeeded: (id: string) => boolean): Promise<void> {
     const all = [...this.#live.values()]
     for (const kept of all) this.#forget(kept)
     await Promise.all(all.filter(({ id, isLent }) => !isLent && !isNeeded(id)).map((kept) => this.#revoke(kept)))
   }
 
-  /** The claim of another process hangs on this lease. */
+  /** Records that another process's claim depends on this lease, so that `close` does not revoke it. */
   lend(id: string): void {
     const kept = this.#live.get(id)
     if (kept) kept.isLent = true
@@ -165,7 +181,8 @@ export class Leases {
     if (!this.isLive(kept.id) || !kept.isKeptAlive) return
     const now = this.clock.now()
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
-    // Does not wait for an earlier renewal, which may have gone to a member that is down. The next check repeats a failed one.
+    // Do not wait for an earlier renewal, which may be stuck on a dead member. If this renewal fails, a later check
+    // retries it.
     else this.#renewIfDue(kept, now).catch(() => {})
   }
 
@@ -189,7 +206,7 @@ export class Leases {
     try {
       await this.client().revoke(kept.id)
     } catch {
-      // The lease ends by itself.
+      // Ignore the error, because the lease expires by itself.
     }
   }
 

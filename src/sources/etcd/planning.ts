@@ -1,5 +1,6 @@
 /**
- * Decides which of the waiting operations go into the next transaction.
+ * Builds the plan for one etcd transaction: runs as many pending operations as fit, against the cached state of the
+ * queue. `Store` calls `planOperations`, and then sends the result.
  */
 import type { Caller } from '../../contract/driver/caller.ts'
 import type { Operation } from '../backend/store-driver.ts'
@@ -8,14 +9,17 @@ import { EtcdQueue } from './etcd-queue.ts'
 import type { Plan } from './plan.ts'
 import { Keys } from './records.ts'
 
-// etcd takes requests of 1.5 MiB. The rest is for keys and framing.
-/** The size of one transaction. A larger one causes a `LimitError`. @limit etcd */
+// etcd accepts requests of up to 1.5 MiB. The difference is left for keys and protocol overhead.
+/** The maximum size of one etcd transaction. A larger request causes a `LimitError`. @limit etcd */
 export const MAX_TXN_BYTES = 1_450_000
 
 export interface PendingOperation {
   readonly operation: Operation<unknown>
   readonly caller: Caller | undefined
-  /** Only a claim has this: see `ClaimRequest`. */
+  /**
+   * Set only for a claim. It returns whether the consumer now wants to replace this claim with a larger one: see
+   * `ClaimRequest`.
+   */
   readonly isOutgrown: (() => boolean) | undefined
   readonly resolve: (value: never) => void
   readonly reject: (error: unknown) => void
@@ -27,16 +31,21 @@ export interface Planned {
   readonly queue: EtcdQueue
   /** Whether the plan stores new messages, in this queue or in another. */
   readonly hasArrivals: boolean
-  /** The plan grants no claim, and has no operation whose caller could give up. */
+  /**
+   * Whether it is harmless if etcd applies the transaction late. That is so if it grants no claim, and has no operation
+   * whose caller could abort.
+   */
   readonly mayArriveLate: boolean
   /** The functions that settle the promises of the operations in the plan. */
   readonly answers: readonly (() => void)[]
 }
 
 /**
- * Runs the operations on the known values until the transaction is full. Each sees the changes of those before it.
+ * Runs the operations against the cached values until the transaction is full. Each operation sees the changes of the
+ * previous ones.
  *
- * Each operation begins with the upkeep of the queue. If the two do not fit into one transaction, the plan has only the upkeep.
+ * Each operation starts with the queue's upkeep. If the first operation and its upkeep do not fit into one transaction,
+ * the plan contains only the upkeep.
  */
 export function planOperations(
   keys: Keys,
@@ -63,7 +72,8 @@ export function planOperations(
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
   if (plan.bytes > MAX_TXN_BYTES && answers.length > 0) {
     const shorter = planOperations(keys, operations.slice(0, answers.length - 1), newPlan, txnNumber)
-    // An operation that is too large by itself must fail now. Otherwise it could wait for ever behind new upkeep.
+    // If the operation is too large on its own, keep it in the plan so that it fails now. It could otherwise be
+    // postponed behind new upkeep forever.
     const fitsAlone = plan.bytes - shorter.plan.bytes <= MAX_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }
@@ -76,7 +86,7 @@ function isSafeWhenLate({ claims }: EtcdQueue, planned: readonly PendingOperatio
   return claims.granted === 0 && !planned.some(({ caller }) => caller)
 }
 
-/** Returns the function that settles the promise of the operation. */
+/** Runs one operation. Returns a function that settles its promise, to be called once the transaction has succeeded. */
 function runOperation({ operation, resolve, reject }: PendingOperation, queue: EtcdQueue): () => void {
   try {
     const value = operation(queue)

@@ -1,5 +1,6 @@
 /**
- * Reads the target of `etcdBackend`: a URL, a list of hosts, options or a client.
+ * Parses and validates the argument of `etcdBackend` (a URL, a list of hosts, client options or a client), and builds
+ * the function that creates the backend's own client.
  */
 import { isUtf8 } from 'node:buffer'
 import type { Etcd3, IOptions, Namespace } from 'etcd3'
@@ -26,10 +27,13 @@ import { EtcdClient } from './client/client.ts'
 import { withProtoFiles } from './client/proto-files.ts'
 import requireEtcd3 from './client/require-etcd3.cjs'
 
-/** A URL, hosts with commas between them, the options of an etcd3 client, or a client or a namespace, whose options are copied. */
+/**
+ * The etcd cluster to connect to: a URL, a comma-separated list of hosts, the options of an etcd3 client, or an etcd3
+ * client or namespace whose options are copied.
+ */
 export type EtcdTarget = Etcd3 | Namespace | EtcdOptions | string | URL
 
-/** Options of etcd3, with a prefix for all keys. */
+/** The options of an etcd3 client, plus an optional prefix for all of Millrace's keys. */
 export interface EtcdOptions extends IOptions {
   /** A prefix for all etcd keys. Default: none. */
   readonly prefix?: string
@@ -42,10 +46,13 @@ interface Address {
 
 const PORT = 2379
 const HOSTS = 'an address without a user, or a list of such addresses'
-/** gRPC has its own forms of addresses, with their own use of commas. */
+/**
+ * Matches gRPC's own address schemes. Such an address is passed on unchanged, because a comma in it does not separate
+ * hosts in our sense.
+ */
 const GRPC_ADDRESS = /^(?:unix|unix-abstract|dns|ipv4|ipv6):(?!\d+(?:$|,))/
 
-/** Checks the target of `etcdBackend`, without a connection. Returns the function that creates our client. */
+/** Validates the target of `etcdBackend` without connecting. Returns a function that creates the backend's client. */
 export function clientFactory(target: EtcdTarget): (clock: Clock) => EtcdClient {
   const { options, prefix } = readTarget(target)
   const { Etcd3 } = withProtoFiles(() => clientPackage('etcd', 'etcd3', requireEtcd3))
@@ -81,11 +88,13 @@ export function readTarget(target: EtcdTarget): Address {
   }
 }
 
-/** `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`. The prefix counts as it is written, without escapes. */
+/**
+ * Parses `etcd://USER:PASSWORD@HOST:PORT,HOST:PORT/PREFIX`. The prefix is taken literally, without percent-decoding.
+ */
 function readUrl(text: string): Address {
   const hasTls = schemeOf(text) === 'etcds'
   const { username, password = '', hosts, rest } = splitUrl(text)
-  // The host that was read is a part of the user.
+  // An `@` after the host means that an unescaped `/`, `?` or `#` in the password has cut the URL in the wrong place.
   if (/^[?#][^=]*@|@[^/@]*:\d/.test(rest)) throw badTarget(RAW_PASSWORD)
   if (hosts.length === 0) throw badTarget('has no host')
   if (username === '') throw badTarget('has a password, but no user')
@@ -98,7 +107,7 @@ function readUrl(text: string): Address {
   const options = {
     hosts: hosts.map((host) => addressOf(hasTls ? 'https://' : '', { port: PORT, ...host })),
     ...(username && { auth: { username, password } }),
-    // Without a root certificate, gRPC trusts those of Node.
+    // Without `ca`, gRPC trusts Node's default root certificates.
     ...((ca || cert) && { credentials: { rootCertificate: ca, certChain: cert, privateKey: key } }),
   }
   return { options: options as IOptions, prefix: rest.slice(1, end === -1 ? undefined : end) }
@@ -106,7 +115,8 @@ function readUrl(text: string): Address {
 
 function hostsOf(given: unknown, hasCredentials: boolean, field: string): string[] {
   const list: unknown[] = [given].flat()
-  // The client cannot resolve an address with a user in it, and would put the password into its error.
+  // Reject an address that contains credentials. The client cannot resolve it, and would include the password in its
+  // error.
   const isText = (host: unknown) => typeof host === 'string' && host !== '' && !host.includes('@')
   if (list.length === 0 || !list.every(isText)) throw wrongKind(given, HOSTS, field)
   const hosts = (list as string[]).map(unwrapped).flatMap((text) => {
@@ -125,7 +135,7 @@ function cleanHost(text: string, hasCredentials: boolean, field: string): string
       'must be HOST:PORT or https://HOST:PORT. A prefix needs etcd://HOST:PORT/PREFIX as the target',
       field,
     )
-  // gRPC takes port 443 for a host without a port, which is right only behind a proxy with TLS.
+  // Default to port 2379 unless TLS is used. gRPC's own default of 443 only makes sense for a TLS proxy.
   const hasTls = hasCredentials || scheme.toLowerCase() === 'https://'
   return addressOf(scheme.toLowerCase(), { ...(!hasTls && { port: PORT }), ...hostOf(host, field) })
 }
@@ -134,13 +144,16 @@ function addressOf(scheme: string, { host, port }: Host): string {
   return `${scheme}${host.includes(':') ? `[${host}]` : host}${port === undefined ? '' : `:${port}`}`
 }
 
-/** The private fields of a namespace. */
+/** The private fields of an etcd3 `Namespace` that this file reads. */
 interface OpenNamespace {
   readonly prefix: Buffer
   readonly options: IOptions
 }
 
-/** Keys are text, so two namespaces that differ only in invalid bytes would share their queues. */
+/**
+ * Returns a namespace's prefix as a string. Throws for invalid UTF-8, because two prefixes that differ only in invalid
+ * bytes would decode to the same string and share their queues.
+ */
 function prefixOf({ prefix }: OpenNamespace): string {
   if (isUtf8(prefix)) return prefix.toString()
   throw badTarget(
@@ -148,7 +161,10 @@ function prefixOf({ prefix }: OpenNamespace): string {
   )
 }
 
-/** Checks the fields, not the class: the caller may have another copy of the package. */
+/**
+ * Whether the target is an etcd3 client or namespace. It checks fields instead of `instanceof`, because the user may
+ * have another copy of the package.
+ */
 function isNamespace(target: unknown): target is OpenNamespace {
   const candidate = target as { prefix?: unknown; leaseClient?: unknown } | null
   if (typeof candidate !== 'object' || candidate === null) return false

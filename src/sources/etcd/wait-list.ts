@@ -1,56 +1,69 @@
 /**
- * The wait list in which processes wait for their turn to write to one queue.
+ * A list in etcd through which competing processes take turns to write to one queue. `Store` waits for its turn before
+ * each transaction.
  *
- * Each transaction compares the head of the queue. If several processes write at once, one commits and the others have
- * a conflict. The wait list saves them from more conflicts:
+ * Every transaction compares the queue's head, so if several processes write at once, one commits and the others get a
+ * conflict. The wait list prevents repeated conflicts:
  *
- *   after a conflict  the process enters the wait list, if it has a watch
- *   in the wait list  it sends its transaction when all processes ahead of it have written
- *   after a commit    it goes to the end of the wait list, or leaves if it is the only one there
+ *   after a conflict  the process joins the list, if it has a watch
+ *   in the list       it sends its transaction once all processes ahead of it have written
+ *   after a commit    it moves to the end of the list, or leaves if it is the only entry
  *
- * Only a watch shows when the others have written. A process without consumers has none, so it tries again at
- * once. If that does not help, or if it needs a second try again and again, it starts a watch.
+ * A process needs a watch to see when the others have written. A process without consumers has no watch, so it retries
+ * immediately. If that fails too, or if conflicts are frequent, it starts a watch.
  *
- * A process that has waited too long writes out of turn, and removes the first of the wait list. That is safe, because the
- * head decides. A process far from etcd needs longer than the others, so each entry says how long to wait for it.
+ * A process that has waited too long writes out of turn, and removes the first entry. That is safe, because correctness
+ * only depends on the comparison of the head. A process that is far from etcd needs more time, so each entry states how
+ * long to wait for it.
  */
 import type { Clock, Timer } from '../../contract/runtime/clock.ts'
 import type { Get, KeyValue, Op } from './client/client.ts'
 import { endOf, type Keys } from './records.ts'
 
-/** How long a process waits for those ahead of it, in transactions. With `MAX_TXN_MS` that is a second at most. */
+/**
+ * How long a process waits for those ahead of it, as a multiple of its average transaction time. With `MAX_TXN_MS`,
+ * that is at most one second.
+ */
 const WAIT_TXNS = 20
 const MIN_WAIT_MS = 20
 const MIN_TURN_MS = 3
-/** A slower transaction was held up by an outage. It must not make the processes wait longer for each other. */
+/**
+ * The cap on a measured transaction time. A slower transaction was delayed by an outage, and must not inflate the
+ * waits.
+ */
 const MAX_TXN_MS = 50
-/** After so many conflicts, each soon after the one before, a watch costs less than the second tries. */
+/** After this many conflicts, each within `apartMs` of the previous one, a watch is cheaper than the retries. */
 const FREQUENT = { conflicts: 3, apartMs: 250 }
 
 export class WaitList {
   readonly clock: Clock
-  /** Whether a watch shows when other processes write. Without it a process cannot wait for the one ahead. */
+  /**
+   * Whether this process has a watch on the queue. Without one, it cannot see when the processes ahead have written.
+   */
   isWatched = false
   readonly #prefix: string
-  /** The name of our key in the wait list. */
+  /** The etcd key of this process's entry. */
   readonly #own: string
-  /** The key that is our entry in the wait list. */
+  /** This process's entry as last read, or `undefined` if it is not in the list. */
   #entry: KeyValue | undefined
   /** The entries ahead of ours, the first of the wait list first. */
   #ahead: readonly KeyValue[] = []
-  /** The revisions of entries that have changed since our last wait. The watch may be faster than an answer. */
+  /**
+   * The latest revisions of the entries that the watch has reported as changed. A watch event can arrive before the
+   * response that lists the older entry.
+   */
   readonly #changed = new Map<string, number>()
   /** How many other processes are in the wait list. */
   others = 0
-  /** The entry of a process that did not write in time. Most likely it is gone. */
+  /** The entry of a process that missed its turn, and has probably exited. The next commit deletes it. */
   #overdue: string | undefined
   /** How long a transaction takes, on average. */
   #txnMs = 1
   /** How many transactions in a row had a conflict. */
   #conflicts = 0
-  /** The conflicts that came soon after each other, with or without commits between them. */
+  /** The current run of conflicts in quick succession, even if there were commits between them. */
   #streak = { conflicts: 0, endsAt: 0 }
-  /** The running wait for our turn. */
+  /** The wait for our turn that is in progress, if any. */
   #wait: { readonly end: () => void; readonly ms: number; timer: Timer } | undefined
   #turn: Promise<void> | undefined
 
@@ -64,12 +77,18 @@ export class WaitList {
     return this.#entry !== undefined
   }
 
-  /** Whether others stand in the wait list, or our last two transactions had conflicts. The process then needs a watch. */
+  /**
+   * Whether other processes are in the list, or our last two transactions both had conflicts. The process then needs a
+   * watch.
+   */
   get hasRivals(): boolean {
     return this.others > 0 || this.#conflicts > 1
   }
 
-  /** Whether the head is mostly out of date, as for a steady producer whose messages a worker takes at once. */
+  /**
+   * Whether the cached head is often stale. That is typical for a steady producer whose messages a worker claims
+   * immediately.
+   */
   get conflictsOften(): boolean {
     return this.#streak.conflicts >= FREQUENT.conflicts && this.clock.now() < this.#streak.endsAt
   }
@@ -79,7 +98,7 @@ export class WaitList {
     return { get: this.#prefix, end: endOf(this.#prefix) }
   }
 
-  /** Moves to the end of the wait list, or leaves it if no other process is there. */
+  /** The operations that a commit adds: move to the end of the list, or leave it if no other process is waiting. */
   get opsOnCommit(): Op[] {
     const removals = this.#overdue === undefined ? [] : [{ delete: this.#overdue }]
     if (!this.isInWaitList) return removals
@@ -94,12 +113,12 @@ export class WaitList {
     return { delete: this.#own }
   }
 
-  /** Entries are in the order of their revisions, so a new put is an entry at the end. */
+  /** Writes our entry. Entries are ordered by revision, so every put moves it to the end of the list. */
   get #enterOp(): Op {
     return { put: this.#own, value: Buffer.from(this.#waitMs.toFixed()) }
   }
 
-  /** How long to wait for a process that is as fast as this one. */
+  /** How long others should wait for this process, given its average transaction time. */
   get #waitMs(): number {
     return Math.max(MIN_WAIT_MS, WAIT_TXNS * this.#txnMs)
   }
@@ -113,7 +132,7 @@ export class WaitList {
     this.#txnMs = (this.#txnMs + Math.min(txnMs, MAX_TXN_MS)) / 2
   }
 
-  /** Takes over the entries that a transaction has read. */
+  /** Updates the state from the entries that a transaction has read. */
   update(entries: readonly KeyValue[], hasCommitted: boolean): void {
     this.#conflicts = hasCommitted ? 0 : this.#conflicts + 1
     if (!hasCommitted) this.#extendStreak()
@@ -127,14 +146,14 @@ export class WaitList {
       .sort((a, b) => a.revision - b.revision)
   }
 
-  /** This process leaves the wait list. */
+  /** Clears the local state when this process leaves the list, and ends any wait in progress. */
   forgetEntries(): void {
     this.update([], true)
     this.#wait?.timer.stop()
     this.#wait?.end()
   }
 
-  /** The watch shows that a process has changed its entry, so it has written. */
+  /** Called when the watch reports a changed entry, which means that its process has written or left. */
   onChange(key: string, revision: number): void {
     this.#changed.set(key, revision)
     const ahead = this.#ahead.filter((entry) => !this.#hasChanged(entry))
@@ -148,8 +167,8 @@ export class WaitList {
   }
 
   /**
-   * Fulfils when all processes ahead have written, or when the wait list has stood still for longer than any of them needs.
-   * The value says whether this process had to wait.
+   * Resolves when all processes ahead have written, or when the list has not moved for longer than any of them should
+   * need. The result says whether this process had to wait.
    */
   async awaitTurn(): Promise<boolean> {
     this.#changed.clear()

@@ -1,14 +1,15 @@
 /**
- * Sends transactions, leases and watches to etcd through the package `etcd3`.
+ * A thin client for etcd's transactions, leases and watches, built on the package `etcd3`. The rest of the etcd backend
+ * talks to the server through this class, which also applies the key prefix.
  *
- *   cluster.ts      chooses the member and the deadline of each call
- *   member.ts       logs in at one member
- *   silence.ts      holds repeats back while no member answers
- *   options.ts      takes over a few of the user's options
- *   watch.ts        keeps one watch on a member that answers
+ *   cluster.ts      chooses the cluster member and the deadline for each call
+ *   member.ts       the connection to one member, with its authentication
+ *   silence.ts      spaces out retries while no member responds
+ *   options.ts      derives our gRPC options from the user's
+ *   watch.ts        keeps a watch running on a member that responds
  *   nesting.ts      fits many gets, puts and deletes into one transaction
- *   errors.ts       tells a refusal that lasts from an outage
- *   proto-files.ts  lets the package load in a bundle
+ *   errors.ts       distinguishes permanent errors from outages
+ *   proto-files.ts  lets `etcd3` load inside a bundle
  */
 import type { Etcd3, ICompare, IKeyValue, IOptions, IRequestOp } from 'etcd3'
 import type { Clock } from '../../../contract/runtime/clock.ts'
@@ -19,18 +20,21 @@ import { Watch } from './watch.ts'
 
 export interface Get {
   readonly get: string
-  /** The first key after the range. Without it, `get` is one key. */
+  /** The exclusive end of a range read. Without it, `get` reads a single key. */
   readonly end?: string
-  /** Reads from here. The caller knows that the range has nothing before it, which spares etcd a walk. */
+  /**
+   * Starts the read at this key, because the caller knows that the range has nothing before it. This spares etcd a scan
+   * over deleted keys.
+   */
   readonly from?: string
-  /** Reads only to before here, which spares etcd a walk too. The rest of the range stays unknown. */
+  /** Ends the read before this key, to keep etcd's scan short. The rest of the range remains unknown. */
   readonly until?: string | undefined
   readonly limit?: number
-  /** The rows come without their values. */
+  /** Returns only the keys, without their values. */
   readonly keysOnly?: boolean
-  /** Counts the keys between `from` and this one instead. `get` is then only a name for the result. */
+  /** Turns the read into a count of the keys from `from` up to this key. `get` is then only a name for the result. */
   readonly countTo?: string
-  /** The size of the value, if the caller knows that it is large. The call gets more time. */
+  /** The expected size of the value, if it is known to be large. The call then gets a longer deadline. */
   readonly bytes?: number
 }
 
@@ -43,7 +47,10 @@ export function isGet(op: Op): op is Get {
   return 'get' in op
 }
 
-/** The revision of the last change of a key. 0 if the key is absent. */
+/**
+ * A condition of a transaction: the key was last modified at this revision. Revision 0 means that the key does not
+ * exist.
+ */
 export type Compare = readonly [key: string, revision: number]
 
 export interface KeyValue {
@@ -60,14 +67,17 @@ export interface TxnReply {
 }
 
 export interface WatchListener {
-  /** The watch runs. Changes before this moment were not reported. */
+  /** Called when the watch has started or restarted. Changes made before this moment may not have been reported. */
   onStart(): void
   onChange(changed: KeyValue, isPut: boolean): void
-  /** The watch has ended, and the caller did not stop it. */
+  /** Called when the watch has failed. It is not called if the caller stops the watch. */
   onEnd(error: Error): void
 }
 
-/** etcd began the term of the lease after `sentAt`, an instant of the client's clock. */
+/**
+ * A granted or renewed lease. `sentAt` is when the request was sent, on the client's clock, so etcd started the lease's
+ * TTL no earlier than that.
+ */
 export interface LeaseTerm {
   readonly id: string
   readonly sentAt: number
@@ -86,14 +96,16 @@ export class EtcdClient {
     this.#prefix = prefix
   }
 
-  /** Whether a call that repeats an unanswered one must wait. */
+  /** Whether retries must currently wait, because etcd has not responded for a while. See `silence.ts`. */
   get holdsRepeats(): boolean {
     return this.#cluster.silence.holdsRepeats
   }
 
   /**
-   * Sends a transaction. After a `BackendUnavailableError`, etcd may have stored it or not. One with puts is sent only once,
-   * because only the caller can tell whether a repeat has failed on its own first try.
+   * Sends a transaction. After a `BackendUnavailableError`, it may or may not have been applied.
+   *
+   * A transaction with puts is not retried here. A retry could fail its compare because the first try succeeded, and
+   * only the caller can detect that.
    */
   async txn(compare: readonly Compare[], success: readonly Op[], failure: readonly Op[]): Promise<TxnReply> {
     const request = {
@@ -110,7 +122,7 @@ export class EtcdClient {
       revision: Number(reply.header.revision),
       found: flattened(reply.responses).map(({ response_range }) => {
         const { kvs = [], count = '0' } = response_range ?? {}
-        // A count comes back as one row, whose value is the number.
+        // Return a count as a single row whose value is the number.
         if (kvs.length === 0 && count !== '0') return [{ key: '', value: Buffer.from(count), revision: 0 }]
         return kvs.map((kv) => this.#keyValue(kv))
       }),
@@ -124,7 +136,10 @@ export class EtcdClient {
     })
   }
 
-  /** Resolves to `undefined` if the lease has ended. With `maxDeadlineMs` it tries only once. */
+  /**
+   * Renews a lease. Resolves to `undefined` if the lease has expired. If `maxDeadlineMs` is given, the call is not
+   * retried.
+   */
   renew(id: string, maxDeadlineMs?: number): Promise<LeaseTerm | undefined> {
     const terms = maxDeadlineMs === undefined ? {} : { isOnce: true, maxDeadlineMs }
     return this.#cluster.call((client, options) => keepAlive(client, options, { id, sentAt: this.clock.now() }), terms)
@@ -163,7 +178,7 @@ export class EtcdClient {
     if (countTo !== undefined) {
       return { request_range: { key: this.#key(from), range_end: this.#key(countTo), count_only: true } }
     }
-    // The spread comes last, because an object that begins with one can be slow.
+    // Keep the spread last, because an object literal that starts with a spread can be slow in V8.
     const rangeEnd = end !== undefined && { range_end: this.#key(end) }
     return { request_range: { key: this.#key(from), limit, keys_only: keysOnly, ...rangeEnd } }
   }
@@ -178,7 +193,10 @@ function bytesOf(ops: readonly Op[]): number {
   return ops.reduce((sum, op) => sum + sizeOf(op), 0)
 }
 
-/** Each renewal has a stream of its own, because an open stream keeps a program from ending. */
+/**
+ * Renews a lease over a new stream, and closes that stream again. A stream that stayed open would keep the process from
+ * exiting.
+ */
 async function keepAlive(
   { leaseClient }: Etcd3,
   options: CallOptions,

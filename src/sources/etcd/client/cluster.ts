@@ -1,8 +1,9 @@
 /**
- * Chooses the member and the deadline of each call.
+ * Handles failover between the members of an etcd cluster, and sets the deadline of each call. `EtcdClient` sends every
+ * call through it.
  *
- * All calls go to one member until it fails, and then to the next. So a member that is down costs one deadline, and not one
- * in every few calls.
+ * All calls go to one member until it fails, and then to the next. So a dead member causes one timeout, whereas load
+ * balancing would cause one every few calls.
  */
 import type { Etcd3, IOptions } from 'etcd3'
 import type { Clock } from '../../../contract/runtime/clock.ts'
@@ -14,19 +15,28 @@ import { Silence } from './silence.ts'
 const DEADLINE_MS = 2_000
 /** The deadline when there is another member to try. */
 const SHORT_DEADLINE_MS = 600
-/** A call gets time to move its bytes at 4 Mbit/s. */
+/** The deadline of a call is extended by the time needed to transfer its bytes at 4 Mbit/s. */
 const BYTES_PER_MS = 500
-/** Each timeout doubles the deadlines, up to this factor. The network may be slower, or the reply larger than expected. */
+/**
+ * Each timeout doubles the deadlines, up to this factor, in case the network is slower or the reply is larger than
+ * expected.
+ */
 const MAX_STRETCH = 64
-/** A connection takes a few round trips. A longer wait would delay the next try, and the end of a program that has given up. */
+/**
+ * The cap on the doubled deadline while there is no connection yet. Connecting takes only a few round trips, so a
+ * longer wait would just delay the next try, or the exit of a program that has given up.
+ */
 const MAX_CONNECT_MS = 2_400
-/** The deadlines are short again after this time without a timeout. An answer proves nothing, because its call may be smaller. */
+/**
+ * The deadlines return to normal after this long without a timeout. A success does not reset them, because that call
+ * may have been a smaller one.
+ */
 const STRETCHED_MS = 10_000
 
 interface Terms {
   /** The size of the request and of the expected reply. */
   readonly bytes?: number
-  /** The caller repeats the call by itself, so it gets only one try. */
+  /** Try only once, because the caller handles retries itself. */
   readonly isOnce?: boolean
   readonly maxDeadlineMs?: number
 }
@@ -37,7 +47,7 @@ export class Cluster {
   readonly #name: string
   readonly #members: readonly Member[]
   readonly #deadlineMs: number
-  /** Begins at random, so that the processes spread over the members. */
+  /** The index of the current member. It starts at random, so that processes spread across the members. */
   #memberIndex: number
   readonly #onLeave = new Set<() => void>()
   #stretch = 1
@@ -55,8 +65,10 @@ export class Cluster {
   }
 
   /**
-   * Sends a call until a member answers. Tries each member, and a single one twice: its connection may have been cut while it was
-   * idle. Rejects with `BackendError` after a refusal that lasts, and otherwise with `BackendUnavailableError`.
+   * Sends a call, and fails over until a member responds. Each member is tried once. A single member is tried twice,
+   * because its connection may have been dropped while idle.
+   *
+   * Rejects with `BackendError` after a permanent error, and with `BackendUnavailableError` otherwise.
    */
   async call<T>(send: Send<T>, terms: Terms = {}): Promise<T> {
     for (let triesLeft = terms.isOnce ? 1 : Math.max(2, this.#members.length); ; triesLeft -= 1) {
@@ -69,20 +81,23 @@ export class Cluster {
     }
   }
 
-  /** Sends the next calls to the next member. */
+  /** Switches to the next member for all further calls. */
   leaveMember(): void {
     if (this.#members.length === 1) return
     this.#memberIndex += 1
     for (const listener of [...this.#onLeave]) listener()
   }
 
-  /** Returns the function that removes the listener. */
+  /** Registers a listener for a switch to another member. Returns a function that removes it. */
   onLeave(listener: () => void): () => void {
     this.#onLeave.add(listener)
     return () => void this.#onLeave.delete(listener)
   }
 
-  /** gRPC gives the reason only in the first error after each try to connect. The next errors get the same reason. */
+  /**
+   * Converts an error to a Millrace error. gRPC only gives the cause of a connection failure in the first error after
+   * each connection attempt, so later errors reuse that one.
+   */
   asError(error: unknown): Error {
     if (isLasting(error)) return asBackendError(error, this.#name)
     const isSilent = String(error).includes('Last error: null')
@@ -103,13 +118,17 @@ export class Cluster {
       return await (this.#members[memberIndex % length] as Member).send(send, Math.min(ms, maxDeadlineMs))
     } catch (error) {
       if (isTimeout(error) && ms <= maxDeadlineMs) this.#onTimeout(error, stretch)
-      // Calls that fail together leave their member once. Otherwise they would come round to it again.
+      // Switch only if no other call has done so already. If concurrent failures each switched, they could cycle back
+      // to the dead member.
       if (!isLasting(error) && memberIndex === this.#memberIndex) this.leaveMember()
       throw error
     }
   }
 
-  /** Doubles the factor of the failed call. So calls that time out together count once. */
+  /**
+   * Lengthens the deadlines after a timeout. It doubles the factor that the failed call used, so concurrent timeouts
+   * double it only once.
+   */
   #onTimeout(error: unknown, stretch: number): void {
     this.#stretch = Math.min(2 * stretch, isUnconnected(error) ? MAX_CONNECT_MS / this.#deadlineMs : MAX_STRETCH)
     this.#timedOutAt = this.clock.now()

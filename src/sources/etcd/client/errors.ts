@@ -1,8 +1,8 @@
 /**
- * Turns the errors of etcd and its client into those of this library.
+ * Classifies the errors of etcd and its gRPC client by their text, and converts them to Millrace errors.
  *
- * A `BackendError` ends a source. So only the refusals that this file lists become one, and every other text counts as an
- * outage. The texts are those of `rpctypes/error.go` in etcd 3.4 to 3.6, and of grpc-js.
+ * A `BackendError` stops a consumer, so only the errors listed here as permanent become one. Any unknown error counts
+ * as an outage and is retried. The texts come from `rpctypes/error.go` in etcd 3.4 to 3.6, and from grpc-js.
  */
 import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.ts'
 
@@ -13,16 +13,19 @@ const BAD_REQUEST = /request is too large|message larger than max|too many opera
 const LASTING = [NO_SPACE, LEASE_GONE, NO_ACCESS, BAD_REQUEST]
 
 /**
- * The token has expired, is older than the last change of a user or role, or is absent because etcd needed none. Early releases
- * of 3.4 answer a watch with an expired token by "permission denied".
+ * Errors that a new login may fix: the token has expired, predates a change to a user or role, or is missing because
+ * authentication used to be off. Early 3.4 releases report an expired token on a watch as "permission denied".
  */
 const STALE_TOKEN =
   /invalid auth token|revision (?:of auth store|in header) is old|user name is empty|permission denied/
 
-/** Where gRPC says why it has no connection. */
+/** Extracts the cause of a connection failure from gRPC's error message. */
 const LAST_ERROR = /Last error: (?:Error: )?(.+?)\. Resolution note/
 
-/** `BackendError` if etcd would refuse the same call again. Otherwise `BackendUnavailableError`. */
+/**
+ * Converts an error to `BackendError` if etcd would reject the same call again, and to `BackendUnavailableError`
+ * otherwise.
+ */
 export function asBackendError(error: unknown, server: string): MillraceError {
   if (error instanceof MillraceError) return error
   const message = textOf(error)
@@ -37,12 +40,12 @@ export function isLasting(error: unknown): boolean {
   return LASTING.some((text) => text.test(textOf(error)))
 }
 
-/** The server has used up its space quota. */
+/** Whether the server has used up its storage quota. */
 export function isOutOfSpace(error: unknown): boolean {
   return NO_SPACE.test(textOf(error))
 }
 
-/** A lease that has expired or was revoked. */
+/** Whether a call failed because its lease has expired or was revoked. */
 export function isLeaseGone(error: unknown): boolean {
   return LEASE_GONE.test(textOf(error))
 }

@@ -1,14 +1,18 @@
 /**
- * Fits any number of ops (gets, puts and deletes) into one transaction, as transactions within it.
+ * Works around etcd's limit of 128 operations per transaction, by grouping gets, puts and deletes into nested
+ * transactions. `EtcdClient.txn` nests each request, and flattens the response.
  *
- * The server takes 128 ops on each path through a transaction, and adds up the widest branch of each level.
+ * etcd applies the limit to the sum of the widest branch at each level of nesting.
  */
 import type { IRequestOp, IResponseOp } from 'etcd3'
 
 const TOP_WIDTH = 60
 const INNER_WIDTH = 128 - TOP_WIDTH
 
-/** Keeps the order, and leaves the first put at the top. Up to 3.6, etcd holds only the puts at the top against its quota. */
+/**
+ * Nests the operations if there are too many, in their original order. The first put stays at the top level, because
+ * etcd up to 3.6 checks its storage quota only for top-level puts.
+ */
 export function nested(ops: readonly IRequestOp[]): IRequestOp[] {
   if (ops.length <= TOP_WIDTH) return [...ops]
   const put = Math.max(
@@ -21,7 +25,10 @@ export function nested(ops: readonly IRequestOp[]): IRequestOp[] {
   return [...before.map(innerTxn), ...ops.slice(put, put + 1), ...after.map(innerTxn)]
 }
 
-/** The responses to nested ops, in their order. A response has only one of its fields, whatever its type says. */
+/**
+ * Flattens the responses of nested transactions into one list, in order. Each response has only one of its fields set,
+ * although its type declares all of them.
+ */
 export function flattened(responses: readonly IResponseOp[], flat: IResponseOp[] = []): IResponseOp[] {
   for (const one of responses) {
     if (one.response_txn) flattened(one.response_txn.responses, flat)

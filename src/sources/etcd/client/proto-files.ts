@@ -1,11 +1,17 @@
 /**
- * Lets etcd3 load without its `.proto` files. It reads three while it loads, and has no option to take them from elsewhere. A
- * bundle has none of them, and a file tracer finds only the first.
+ * Lets the package `etcd3` load inside a bundle, where its `.proto` files are missing. `target.ts` wraps the loading of
+ * the package in `withProtoFiles`.
+ *
+ * etcd3 reads three such files while it loads, and has no option to supply them. A bundle contains none of them, and a
+ * file tracer finds only the first.
  */
 import fs from 'node:fs'
 import { PROTO_TEXTS } from './proto-texts.ts'
 
-/** Runs `load`, and answers its reads of these files from our copy. No other code runs meanwhile, because `load` is synchronous. */
+/**
+ * Runs `load` with `fs.readFileSync` patched to serve the `.proto` files from our embedded copies. `load` is
+ * synchronous, so no other code sees the patch.
+ */
 export function withProtoFiles<T>(load: () => T): T {
   const { readFileSync } = fs
   const read = (...args: Parameters<typeof readFileSync>) => copyOf(String(args[0])) ?? readFileSync(...args)
@@ -19,6 +25,7 @@ export function withProtoFiles<T>(load: () => T): T {
 
 function copyOf(path: string): string | undefined {
   const [, folder, name = ''] = /([^\\/]*)[\\/]proto[\\/](\w+\.proto)$/.exec(path) ?? []
-  // Beside a bundle, a file of the same name belongs to the application.
+  // Use the real file only if it is inside the etcd3 package. Next to a bundle, a file with the same name belongs to
+  // the application.
   return folder === 'etcd3' && fs.existsSync(path) ? undefined : PROTO_TEXTS[name]
 }

@@ -1,2 +1,5 @@
-/** The `.proto` files of etcd3, by name. The build fills this in (`tsdown.config.ts`); the sources need no copy. */
+/**
+ * Embedded copies of etcd3's `.proto` files, by name, for `proto-files.ts`. The build (`tsdown.config.ts`) fills in
+ * this object. It is empty in the source, where the real files are available.
+ */
 export const PROTO_TEXTS: Readonly<Record<string, string>> = {}

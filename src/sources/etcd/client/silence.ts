@@ -1,20 +1,24 @@
 /**
- * Spaces the repeats of a client out while etcd does not answer, so that a program whose callers have given up can end.
+ * Spaces out retries while etcd is not responding, so that a program whose callers have given up can exit. `Cluster`
+ * reports every call here, and `Store` and `Leases` check `holdsRepeats` before they retry.
  *
- * A call keeps the process alive, and the package `etcd3` does so for another second after one that has found no connection.
- * Without a common gap, the repeats of several queues and leases would keep it alive until etcd answers.
+ * A call in flight keeps the process alive, and `etcd3` does so for another second after a failed connection. Without a
+ * shared gap, the retries of several queues and leases would overlap, and keep the process alive until etcd is back.
  */
 import type { Clock } from '../../../contract/runtime/clock.ts'
 import { isLasting } from './errors.ts'
 
-/** A shorter silence may be a failover, and an ack still waits. So its repeats go at once. */
+/**
+ * Retries are only spaced out after this long without a response. A shorter outage may be a failover, during which acks
+ * are still waiting.
+ */
 const LONG_MS = 5_000
 const GAP_MS = 1_400
 const NEVER = Number.POSITIVE_INFINITY
 
 export class Silence {
   readonly clock: Clock
-  /** When the first call was sent that has failed since the last answer. */
+  /** When the first call that has failed since the last response was sent. */
   #beganAt = NEVER
   #running = 0
   #lastEndedAt = 0
@@ -23,13 +27,13 @@ export class Silence {
     this.clock = clock
   }
 
-  /** Whether a repeat must wait. Any answer ends the wait. */
+  /** Whether a retry must wait. Any response from etcd clears this. */
   get holdsRepeats(): boolean {
     const now = this.clock.now()
     return now > this.#beganAt + LONG_MS && (this.#running > 0 || now < this.#lastEndedAt + GAP_MS)
   }
 
-  /** Passes the result of a call on. */
+  /** Records whether a call gets a response, and returns its result unchanged. */
   async observe<T>(call: Promise<T>): Promise<T> {
     const sentAt = this.clock.now()
     this.#running += 1

@@ -1,5 +1,6 @@
 /**
- * Reads the size and the quota of etcd's database from the metrics of its members. Before version 3.6, no gRPC call tells the quota.
+ * Reads the size and the quota of etcd's database, for `backend.space()`. It scrapes the `/metrics` page of each
+ * member, because before etcd 3.6 no gRPC call reports the quota.
  */
 import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'
@@ -11,7 +12,10 @@ const TIMEOUT_MS = 2_000
 const REMEDY =
   'raise --quota-backend-bytes. Deleted data frees its space only after etcdctl compaction and etcdctl defrag'
 
-/** The space of the fullest member that answers. One full member stops the writes of all. */
+/**
+ * Returns the space of the fullest member that responds, because one full member blocks the writes of the whole
+ * cluster.
+ */
 export async function spaceOf({ hosts, credentials }: IOptions): Promise<StoreSpace | undefined> {
   const pages = await Promise.all([hosts].flat().map((host) => metricsOf(host, credentials).catch(() => '')))
   return pages.flatMap((page) => spaceIn(page) ?? []).sort((one, other) => one.freeBytes - other.freeBytes)[0]

@@ -1,7 +1,8 @@
 /**
- * One watch, on the member that gets the calls. It moves when they move, because a frozen member ends no stream.
+ * Keeps one etcd watch running on the member that currently receives the calls. `EtcdClient.watch` creates it. When the
+ * calls fail over to another member, the watch follows, because a frozen member would never close the stream.
  *
- * The watches of the package `etcd3` are not used, because they wait up to 30 s after an outage.
+ * The watches of the package `etcd3` are not used, because they wait up to 30 s to reconnect after an outage.
  */
 import type { EventEmitter } from 'node:events'
 import type { Etcd3, IDuplexStream, IEvent, IWatchCreateRequest, IWatchRequest, IWatchResponse } from 'etcd3'
@@ -39,7 +40,10 @@ export class Watch {
       .catch((error) => this.#isStopped || this.#listener.onEnd(error))
   }
 
-  /** Fulfils when etcd has confirmed the watch, or when it is stopped. The deadline holds only until then. */
+  /**
+   * Opens the stream. Resolves when etcd has confirmed the watch, or when the watch is stopped. The deadline applies
+   * only to that confirmation.
+   */
   async #open(client: Etcd3, { deadline: _, ...options }: CallOptions, deadlineMs: number): Promise<void> {
     if (this.#isStopped) return
     const stream = await client.watchClient.watch(options)
@@ -84,7 +88,10 @@ export class Watch {
   }
 }
 
-/** Cancels a stream without its listeners. The package would take the cancel for a fault, and close the connection. */
+/**
+ * Removes a stream's listeners, and then cancels it. etcd3's listeners would treat the cancellation as a failure, and
+ * close the connection.
+ */
 function cancel(stream: IDuplexStream<IWatchRequest, IWatchResponse>): void {
   const emitter = stream as unknown as EventEmitter
   for (const event of ['error', 'end', 'data']) emitter.removeAllListeners(event)

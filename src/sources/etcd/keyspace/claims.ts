@@ -1,11 +1,12 @@
 /**
- * The claims of one queue, as the operations of a plan see them.
+ * Reads and writes the claims of one queue on etcd, and finds expired claims. `EtcdQueue` uses one instance per planned
+ * transaction.
  *
- * Each process stores its claims in one record, and keeps them alive with leases of etcd. Records outlast a crash of
- * their process, so each lease also has a marker: a key that etcd deletes when the lease ends. A claim whose marker is
- * gone has expired, and any process may return its message.
+ * Each process (a *holder*) stores all its claims in one record, and keeps them alive with etcd leases. The record must
+ * survive a crash, so it is not attached to a lease. Instead, each lease has a *marker*: a key that etcd deletes when
+ * the lease expires. A claim whose marker is gone has expired, and any process may return its message to the queue.
  *
- * A token is `holder.fence.secret`. A claim that 0.2.0 has stored has no secret.
+ * A claim's token is `holder.fence.secret`. Claims stored by version 0.2.0 have no secret.
  */
 import { jumpedMs } from '../../backend/store-clock.ts'
 import type { ClaimRecord, Message } from '../../lifecycle/message.ts'
@@ -22,10 +23,10 @@ import {
 } from '../records.ts'
 import { Progress } from './progress.ts'
 
-// The record and a message of 1 MiB then fit one transaction.
+// The size is chosen so that a full record and a message of 1 MiB fit into one transaction.
 /**
- * The size of the record of the claims that one process or HTTP server holds in one queue. That is about 1,300 claims, and fewer with long
- * ids. The process gets more only when it settles some.
+ * The maximum size of the record that lists the claims of one process or HTTP server in one queue. That is about 1,300
+ * claims, or fewer with long ids. At this limit, the process gets no more messages until it settles some.
  * @limit etcd
  */
 const FULL_RECORD_BYTES = 350_000
@@ -36,12 +37,15 @@ const UNUSED_MS = 24 * 3_600_000
 /** A claim, with the name of the process that holds it. */
 export type HeldClaim = readonly [holder: string, claim: ClaimRow]
 
-/** The claim of a message. A new one has no row yet. */
+/** A claim together with its stored form. A new claim has no `row` yet. */
 interface EtcdClaim extends ClaimRecord {
   readonly row?: ClaimRow
 }
 
-/** The claims of one process, by id, and the size of their record before and after the plan. */
+/**
+ * The claims of one process, by message id. `storedBytes` and `bytes` are the size of its record before and after this
+ * plan.
+ */
 interface Holding {
   readonly claims: Map<string, ClaimRow>
   readonly storedBytes: number
@@ -57,14 +61,14 @@ function partsOf(token: string): Record<'holder' | 'fence' | 'secret', string> {
   return { holder: parts?.[1] ?? '', fence: parts?.[2] ?? '', secret: parts?.[3] ?? '' }
 }
 
-/** A claim without its progress, which may cost a read. */
+/** Converts a stored claim to a `ClaimRecord`. The progress is left out, because loading it may cost a read. */
 export function claimOf([holder, row]: HeldClaim): EtcdClaim {
   const { fence, claimedAt, consumer, isAtMostOnce, isCancelRequested } = row
   const token = tokenOf(holder, fence, row.secret)
   return { token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress: undefined, row }
 }
 
-/** The size of a row in its record, with its comma. */
+/** The size that one claim adds to the JSON of its record, including the comma. */
 function bytesOf(row: ClaimRow): number {
   return Buffer.byteLength(JSON.stringify(row)) + 1
 }
@@ -108,7 +112,7 @@ export class Claims {
     return this.#holdingOf(this.plan.holder).bytes >= FULL_RECORD_BYTES
   }
 
-  /** Whether the plan makes room in a record that was full. */
+  /** Whether this plan brings a full record back below `FULL_RECORD_BYTES`, so that its process can claim again. */
   get makesRoom(): boolean {
     const records = [...this.#changed.values()]
     return records.some(({ storedBytes, bytes }) => storedBytes >= FULL_RECORD_BYTES && bytes < FULL_RECORD_BYTES)
@@ -124,7 +128,10 @@ export class Claims {
     return this.#byProcess().sort(([, a], [, b]) => a.fence - b.fence)
   }
 
-  /** The live claim of a token, in the record of any process. */
+  /**
+   * Finds the claim that a token refers to, in whichever process's record it is. Returns `undefined` if the claim has
+   * expired or does not exist.
+   */
   find(id: string, token: string): HeldClaim | undefined {
     const { holder, fence, secret } = partsOf(token)
     const claim = this.#claimsOf(holder).get(id)
@@ -132,25 +139,25 @@ export class Claims {
     return this.#isLive(holder, claim) ? [holder, claim] : undefined
   }
 
-  /** Whether the plan has found expired claims, and has not ended all of them. */
+  /** Whether this plan has found expired claims that it has not taken back yet. */
   get hasExpired(): boolean {
     return this.expired.length > 0
   }
 
-  /** An expired claim. `claimed` is the number of claims in the queue. */
+  /** Returns the next expired claim, if any. `claimed` is the total number of claims in the queue. */
   firstExpired(claimed: number): HeldClaim | undefined {
     this.#expired ??= this.#findExpired(claimed)
     return this.#expired.find((held) => this.#isStored(held))
   }
 
-  /** The expired claims that the plan has found, and has not ended. */
+  /** The expired claims that this plan has found, but not taken back yet. */
   get expired(): HeldClaim[] {
     return (this.#expired ?? []).filter((held) => this.#isStored(held))
   }
 
   /**
-   * Stores the claim of a message, with a lease for about `ms`. Returns the end of the claim, which is never after that of the
-   * lease. The row keeps the fields of a later release.
+   * Stores the claim of a message, under an etcd lease that lasts about `ms`. Returns when the claim expires, which is
+   * never later than the lease. Fields that a newer release has added to the claim are preserved.
    */
   put({ id, dueAt, claim }: Message, ms: number): number {
     const { token, progress, row: before } = claim as EtcdClaim
@@ -170,7 +177,8 @@ export class Claims {
       lease,
       extender,
     }
-    // No spread for a new claim: V8 may give each row a shape of its own, which makes all code that reads it slow.
+    // Avoid a spread for a new claim. V8 may give each spread object its own hidden class, which slows down all code
+    // that reads the rows.
     const row: ClaimRow = before ? { ...before, ...fields } : Object.assign(fields, { secret })
     const holding = this.#change(holder)
     Object.assign(row, this.progress.put(row, progress, holding.bytes))
@@ -187,13 +195,14 @@ export class Claims {
     this.progress.delete(row)
   }
 
-  /** The records to store. Our own gets the number of the transaction. */
+  /** Returns the changed records as key-value pairs to write. This process's own record gets `txnNumber`. */
   records(txnNumber: number | undefined): (readonly [key: string, value: Buffer])[] {
     if (txnNumber !== undefined) this.#change(this.plan.holder)
     return [...this.#changed.keys()].map((name) => {
       const key = this.keys.holders + name
       const stored = name === this.plan.holder ? undefined : this.plan.get(key)
-      // Another process needs its own number to learn whether its last transaction was stored.
+      // Keep the `txnNumber` in another process's record. That process needs it to find out whether its last
+      // transaction was applied.
       const record: HolderRecord = {
         ...(stored
           ? decodeHolder(stored)
@@ -206,7 +215,7 @@ export class Claims {
   }
 
   #byProcess(): HeldClaim[] {
-    // The first record of this process is not stored yet.
+    // Always include this process, whose record may not be stored yet.
     const holders = new Set([this.plan.holder])
     for (const { key, value } of this.#storedRecords()) {
       this.plan.addKnown(key, value)
@@ -236,26 +245,33 @@ export class Claims {
   #holdingOf(holder: string): Holding {
     const known = this.#byHolder.get(holder)
     if (known) return known
-    // Our own record may be absent, for example in a queue to which we only forward messages.
+    // Assume that our own record is absent if it is not cached, as in a queue to which we only forward messages. That
+    // saves a read.
     const isOwn = holder === this.plan.holder
     const stored = this.plan.get(this.keys.holders + holder, !isOwn)
     const record = stored && decodeHolder(stored)
     const rows = record && isOwn ? ownClaimsIn(record, this.#jumpedMs) : (record?.claims ?? [])
-    // Only the rows count. The rest of a record changes its size with each transaction.
+    // Measure only the array of claims, because the size of the other fields varies with each transaction.
     const bytes = stored ? stored.length - stored.indexOf('[', 4) - 2 : 0
     const holding = { claims: new Map(rows.map((row) => [row.id, row])), storedBytes: bytes, bytes }
     this.#byHolder.set(holder, holding)
     return holding
   }
 
-  /** A process judges its own claims by its clock, and those of other processes by their markers. */
+  /**
+   * Whether a claim is still valid. This process checks its own claims against its clock, and the claims of other
+   * processes against their lease markers.
+   */
   #isLive(holder: string, { dueAt, lease, extender }: ClaimRow): boolean {
     if (holder !== this.plan.holder) return this.#markedLeases().has(lease)
     if (extender !== undefined) return dueAt > this.now && this.#markedLeases().has(lease)
     return dueAt > this.now && this.plan.leases.isLive(lease)
   }
 
-  /** No process can prolong the lease of another. So a renewal moves the claim to a lease of this one. */
+  /**
+   * Chooses the lease and the expiry time for a new or renewed claim. A process only renews its own leases, so renewing
+   * another process's claim moves that claim to one of ours.
+   */
   #termOf(holder: string, present: string | undefined, dueAt: number, ms: number) {
     const { leases } = this.plan
     const lease = this.#chooseLease(ms, holder, present)
@@ -263,14 +279,16 @@ export class Claims {
     if (endsAt < dueAt && leases.isWorn(lease, this.now)) this.plan.prepareLease ??= () => leases.renewAll()
     const extender = holder === this.plan.holder ? undefined : this.plan.holder
     if (extender) leases.lend(lease)
-    // A plan that waits for a lease is never stored. But its claims must not expire within it.
+    // If the plan needs a lease first, it is discarded and run again. Keep the full `dueAt` then, so that the claim
+    // does not expire in the middle of this run.
     return { lease, extender, dueAt: this.plan.prepareLease ? dueAt : Math.min(dueAt, endsAt) }
   }
 
   /**
-   * The present lease of a claim, or another one if the present lease would end too early.
+   * Returns the claim's current lease if that lasts for `ms`, and otherwise another lease.
    *
-   * Only the holder ends a claim by its clock. So the claim of another process never gets a lease that we keep alive.
+   * Another process's claim never gets a lease that we keep renewing. Only a claim's holder expires it by the clock, so
+   * it could otherwise live forever.
    */
   #chooseLease(ms: number, holder: string, present: string | undefined): string {
     const { leases } = this.plan
@@ -279,7 +297,7 @@ export class Claims {
     const keptAlive = holder === this.plan.holder ? leases.findKeptAlive(ms) : undefined
     const lease = keptAlive ?? (isNew ? undefined : leases.findEndingIn(ms))
     if (lease === undefined) {
-      // No lease fits. The store grants one and plans again, so it never stores this empty id.
+      // No existing lease fits. `Store` grants one and plans again, so this empty id is never stored.
       this.plan.prepareLease ??= () => leases.grant(ms, isNew)
       return ''
     }
@@ -298,17 +316,20 @@ export class Claims {
     return this.plan.range(holders, endOf(holders), MAX_PROCESSES)
   }
 
-  /** The leases that have not ended, by their markers. */
+  /** The ids of the leases that are still alive, according to their marker keys. */
   #markedLeases(): ReadonlySet<string> {
     const { markers } = this.keys
     return new Set(this.plan.range(markers, endOf(markers), MAX_PROCESSES).map(({ key }) => key.slice(markers.length)))
   }
 
-  /** Checks our own claims in each plan, and those of other processes only while recovering: that costs reads. */
+  /**
+   * Finds the expired claims. Our own claims are checked in every plan. Those of other processes are only checked while
+   * `isRecovering`, because that costs reads.
+   */
   #findExpired(claimed: number): HeldClaim[] {
     const { holder, isRecovering } = this.plan
     const mayBeLost = isRecovering && claimed > this.own.size
-    // One process after the other, because each transaction writes the whole record of each process that it touches.
+    // Group the claims by process, because a transaction rewrites the whole record of each process that it touches.
     const held = mayBeLost ? this.#byProcess() : this.#heldBy(holder)
     if (mayBeLost) this.#deleteUnusedRecords()
     return held.filter(([name, claim]) => !this.#isLive(name, claim))

@@ -1,17 +1,24 @@
 /**
- * Notices the format of an older release, and applies the additions to today's. `docs/formats.md` says what an addition may do.
+ * Detects a queue that an older release has stored in format 1, and applies the migrations (*additions*) of the current
+ * format. `EtcdQueue` does both when a queue is opened. `docs/formats.md` describes what a migration may change.
  */
 import type { Counters } from '../../lifecycle/counters.ts'
 import type { Plan } from '../plan.ts'
 import { isOldValue, type Keys } from '../records.ts'
 
-/** An addition writes through the plan, so it is stored together with its count or not at all. */
+/**
+ * A migration. It writes through the plan, so its changes are committed atomically with the count of applied
+ * migrations.
+ */
 export type Addition = (plan: Plan, keys: Keys) => void
 
-/** Append only: a queue stores how many of them it has. */
+/** The migrations, in order. Only append to this list, because each queue records how many of them it has applied. */
 export const ADDITIONS: readonly Addition[] = []
 
-/** The count stands among the counters of the head, because every release keeps unknown keys there. */
+/**
+ * Applies the migrations that a queue lacks. Their count is stored among the head's counters, because every release
+ * preserves unknown fields there.
+ */
 export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { additions?: number }): void {
   for (const add of ADDITIONS.slice(counters.additions)) {
     add(plan, keys)
@@ -20,11 +27,11 @@ export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { ad
 }
 
 /**
- * Whether a queue has keys of format 1. An upgrade raises the digit of `w/meta`. A queue for which no process gave a setting
- * has only `w/arrivals`.
+ * Whether a queue has etcd keys in format 1. The first character of `w/meta` is the format number, which an upgrade
+ * increments. An old queue without any explicit setting has no `w/meta`, so `w/arrivals` is checked instead.
  */
 export function hasOldFormat(get: (key: string) => Buffer | undefined, { oldMeta, oldArrivals }: Keys): boolean {
-  // Get both keys, so that a plan reads them together.
+  // Request both keys up front, so that the plan fetches them in one round trip.
   const [meta, arrivals] = [get(oldMeta), get(oldArrivals)]
   return isOldValue(meta ?? arrivals)
 }

@@ -1,9 +1,10 @@
 /**
- * The limits of single keys, as the operations of a plan see them.
+ * Stores the limits of individual message keys on etcd, as `EtcdQueue`'s implementation of `KeyLimitStore`. Each
+ * message key with its own limits has one record:
  *
  *   l/<key in hex>  the key and its limits
  *
- * The head counts these records, so a queue without any never looks for one.
+ * The queue's head counts these records, so a queue without any never has to read one.
  */
 import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.ts'
 import type { Counters } from '../../lifecycle/counters.ts'
@@ -15,9 +16,14 @@ import { checkRate } from '../setting-limits.ts'
 export class KeyLimitRecords implements KeyLimitStore {
   readonly keys: Keys
   readonly plan: Plan
-  /** The count stands among the counters, because every release keeps unknown keys there. */
+  /**
+   * The number of records is stored among the queue's counters, because every release preserves unknown fields there.
+   */
   readonly counters: Counters & { keyLimits?: number }
-  /** The plan must then write the head. Otherwise a rival could still commit a claim under the old limits. */
+  /**
+   * Whether this plan has changed any limits. It must then write the head, or another process could still commit a
+   * claim under the old limits.
+   */
   isChanged = false
 
   constructor(keys: Keys, plan: Plan, counters: Counters & { keyLimits?: number }) {
@@ -46,7 +52,10 @@ export class KeyLimitRecords implements KeyLimitStore {
     return rows.map(({ value }) => decode<KeyLimitsEntry>(value).value)
   }
 
-  /** etcd sorts by UTF-8, and a plan by UTF-16. In hex the two orders agree. */
+  /**
+   * Returns the etcd key for a message key. Hex encoding makes the order consistent: etcd sorts by UTF-8 bytes, while a
+   * plan sorts by UTF-16 units.
+   */
   #nameOf(key: string): string {
     return this.keys.rows('limits') + Buffer.from(key).toString('hex')
   }

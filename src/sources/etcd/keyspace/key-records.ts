@@ -1,10 +1,12 @@
 /**
- * The record and the ready messages of each key, as the operations of a plan see them.
+ * Stores the state of each message key on etcd, and an index of its ready messages. `key-queues.ts` and `EtcdQueue` use
+ * it in queues that schedule their keys round-robin.
  *
- *   k/<digest>             the key queue, and the position of its first ready message
- *   q/<digest>/<position>  a row for each ready message of the key
+ *   k/<digest>             the key's `KeyQueue`, and the position of its first ready message
+ *   q/<digest>/<position>  one row for each ready message of the key
  *
- * The digest of a key has a fixed length and no slash, so the rows of two keys never mix.
+ * The digest is a hash of the message key. It has a fixed length and no slash, so the rows of two keys never
+ * interleave.
  */
 import { bookKeyOf } from '../../../contract/driver/bookings.ts'
 import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.ts'
@@ -16,9 +18,9 @@ import type { Plan, Whereabouts } from '../plan.ts'
 import { blankMessage, decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.ts'
 import { likelyPlaces, type Messages } from './messages.ts'
 
-/** About the size of a new record, without its key. */
+/** The approximate size of a new record, excluding its key. */
 const NEW_RECORD_BYTES = 250
-/** A stored key queue leaves out the fields that a blank one has too. */
+/** The default field values. To save space, a stored key queue omits the fields that equal them. */
 const BLANK = newKeyQueue(NO_KEY, 0)
 
 interface KeyRecord {
@@ -26,13 +28,16 @@ interface KeyRecord {
   queue?: KeyQueue | undefined
   /** The position of the first ready message. */
   first?: readonly number[] | undefined
-  /** No ready message has a later `place`. */
+  /** An upper bound for the `place` of the key's ready messages. */
   last: number
-  /** How many delayed messages wait for their first try. */
+  /** The number of the key's delayed messages that were never delivered. */
   untried: number
 }
 
-/** How the rows of a key are spread. The numbers may be out of date, because they only keep a read short. */
+/**
+ * The number of a key's ready messages and their last `place`, from which the span of a read is estimated. Stale values
+ * are harmless, because they only affect performance.
+ */
 export interface KeySpread {
   readonly key: string
   readonly ready: number
@@ -43,12 +48,12 @@ export class KeyRecords {
   readonly keys: Keys
   readonly plan: Plan
   readonly messages: Messages
-  /** About the size of the records that `finish` will write. */
+  /** The approximate size of the records that `finish` will write. */
   changedBytes = 0
   readonly #records = new Map<string, KeyRecord>()
   readonly #changed = new Set<KeyRecord>()
   readonly #digests = new Map<string, string>()
-  /** A claim asks for the rows of a key in each round. */
+  /** The cached read bounds for each key, because a claim asks for a key's rows once per round. */
   readonly #whereabouts = new Map<string, Whereabouts>()
 
   constructor(keys: Keys, plan: Plan, messages: Messages) {
@@ -66,7 +71,7 @@ export class KeyRecords {
     return record
   }
 
-  /** Returns the record of a key, for the caller to change. */
+  /** Returns the record of a key for modification, and marks it to be written by `finish`. */
   change(key: string = NO_KEY): KeyRecord {
     const record = this.read(key)
     if (this.#changed.has(record)) return record
@@ -75,7 +80,7 @@ export class KeyRecords {
     return record
   }
 
-  /** The first `count` stored records, and those that the plan has used. */
+  /** Returns the first `count` stored records, plus any that this plan has already loaded. */
   list(count: number): Readonly<KeyRecord>[] {
     const start = this.keys.rows('keys')
     for (const { key, value } of this.plan.range(start, endOf(start), count)) {
@@ -85,7 +90,10 @@ export class KeyRecords {
     return [...this.#records.values()]
   }
 
-  /** Lists a waiting message under its key. With `stored`, the row holds a copy of a small message. */
+  /**
+   * Adds a ready or delayed message to its key's index and counts. If `stored` (the encoded message) is given and
+   * small, the index row contains a copy of it.
+   */
   add(message: Message, stored?: Buffer): void {
     if (awaitsFirstTry(message)) this.change(message.key).untried += 1
     if (message.state !== 'ready') return
@@ -108,7 +116,10 @@ export class KeyRecords {
     record.first = next && positionAfter(this.#rowOf(record.key), next.key)
   }
 
-  /** The rows of a key's first ready messages. Needs no record, so that one round trip can read the record and the rows. */
+  /**
+   * Returns the rows of a key's first ready messages. It works without the key's record, so that the record and the
+   * rows can be fetched in the same round trip.
+   */
   firstRows(spread: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
     const where = this.#whereabouts.getOrInsertComputed(spread.key, () => this.#locate(spread, first, count))
     const start = this.#rowOf(spread.key)
@@ -125,14 +136,15 @@ export class KeyRecords {
         : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), count)
     const oldest = oldestAmong((rank, count) => this.messages.recordsOf(rowsAbove(rank, count)), limit)
     if (this.plan.isComplete) return oldest
-    // This plan is never stored. Without stand-ins, a batch would fail at its first full key, and each key would cost round trips.
+    // The plan lacks values and will be run again. Pad the result with placeholders, or a batch would fail at its first
+    // full key, and each key would need its own round trips.
     const { readyBytes, ready } = this.messages.stored
     const standIn = (index: number): Message =>
       Object.assign(blankMessage(), { id: `@${index}`, size: readyBytes / (ready || 1) })
     return Array.from({ length: Math.min(limit, spread.ready) }, (_, index) => oldest[index] ?? standIn(index))
   }
 
-  /** How many ready messages of the same key come before a ready one. */
+  /** Counts the ready messages of the same key that are ahead of the given ready message. */
   countAhead(message: Message): number {
     const start = this.#rowOf(message.key ?? NO_KEY)
     return this.messages.countAhead(message, start, start)
@@ -151,8 +163,9 @@ export class KeyRecords {
   }
 
   /**
-   * Goes by the stored record, once that is known. A message that arrives in the plan has a later place in each new plan. Ends that moved
-   * with it would ask for one more read for ever.
+   * Estimates where a key's first rows are, to keep the read short. Once the stored record is loaded, the estimate uses
+   * that and not the modified record. A message that the plan itself enqueues gets a later `place` in every run, so
+   * bounds based on it would request new reads forever.
    */
   #locate(spread: KeySpread, first: readonly number[], count: number): Whereabouts {
     const { key } = spread
@@ -169,7 +182,10 @@ export class KeyRecords {
     return this.keys.rows('keys') + this.digestOf(key)
   }
 
-  /** Without a position, the start of the key's rows. */
+  /**
+   * Returns the etcd key of a row in a message key's index. Without a position, it returns the prefix of all those
+   * rows.
+   */
   #rowOf(key: string, position: readonly number[] = []): string {
     return `${this.keys.rows('ofKey')}${this.digestOf(key)}/${digitsOf(position)}`
   }

@@ -3,15 +3,16 @@ import type { QueueStore } from '../../lifecycle/queue-store.ts'
 import type { Plan, Whereabouts } from '../plan.ts'
 import { decode, decodeMessage, type EndedPage, encode, endOf, type Head, type Keys } from '../records.ts'
 
-/** About how many outcomes one transaction deletes. */
+/** The approximate maximum number of outcomes that one transaction deletes. */
 const FORGOTTEN_AT_ONCE = 500
 
 /**
- * The outcomes of one queue. Each transaction stores the ids of the messages that it has ended in one page. Old
- * outcomes are deleted by the page.
+ * Enforces the retention of a queue's outcomes on etcd, for `EtcdQueue`. Each transaction stores the ids of the
+ * messages that it has finished in one *page*. Old outcomes are deleted a page at a time.
  *
- * Each id in a page still has the outcome of that page, unless a newer message has taken the id. Then `highestReused` is at
- * least the page's `first`. All other pages are deleted without a read.
+ * Usually they are deleted without being read. That is unsafe if a newer message has reused one of the ids, so
+ * `highestReused` records the highest outcome number to which that has happened. Only pages that start at or below that
+ * number are checked id by id.
  */
 export class Outcomes {
   readonly keys: Keys
@@ -21,7 +22,7 @@ export class Outcomes {
   #pagesEndAfter: number
   #highestReused: number
   readonly #storedPagesEndAfter: number
-  /** The messages that the plan has ended, for its page. */
+  /** The messages that this plan has finished, which go into its page. */
   readonly #ended: Message[] = []
   #deleted = 0
 
@@ -35,13 +36,13 @@ export class Outcomes {
     this.#storedPagesEndAfter = this.#pagesEndAfter
   }
 
-  /** The fields that the head stores. */
+  /** The fields that are stored in the queue's head. */
   get state(): Pick<Head, 'forgetAt' | 'pagesEndAfter' | 'highestReused'> {
     const forgetAt = this.#forgetAt === NEVER ? null : this.#forgetAt
     return { forgetAt, pagesEndAfter: this.#pagesEndAfter, highestReused: this.#highestReused }
   }
 
-  /** Whether some outcomes may be past their time. */
+  /** Whether some outcomes may be past their retention. */
   get areDue(): boolean {
     return this.#forgetAt <= this.queue.now
   }
@@ -50,17 +51,17 @@ export class Outcomes {
     this.#ended.push(outcome)
   }
 
-  /** A new message takes the id of this outcome. The id stays in its page. */
+  /** Records that a new message has reused the id of this outcome. The id remains listed in its page. */
   onReuse({ ending }: Message): void {
     this.#highestReused = Math.max(this.#highestReused, ending?.number ?? 0)
   }
 
-  /** Makes `forget` check the outcomes after this time. */
+  /** Schedules the next retention check for `ms` from now, unless an earlier one is scheduled. */
   forgetAfter(ms: number): void {
     this.#forgetAt = Math.min(this.#forgetAt, this.queue.now + ms)
   }
 
-  /** Stores the page of the plan. If the next plan has to delete pages, lets the transaction read them. */
+  /** Writes the page for this plan. If the next plan will have to delete pages, it also prefetches them. */
   putPage(): void {
     const first = this.#ended[0]?.ending?.number
     if (first === undefined) return
@@ -73,11 +74,15 @@ export class Outcomes {
     this.plan.prefetch(start, endOf(start), FORGOTTEN_AT_ONCE, this.#pagesAfter(this.#pagesEndAfter))
   }
 
-  /** Deletes the oldest pages that are past their retention. Does nothing before `forgetAt`, unless there are too many. */
+  /**
+   * Deletes the oldest pages that are past their retention. Does nothing before `forgetAt`, unless the queue is well
+   * over `maxOutcomes`.
+   */
   forget(): void {
     const { now, counters, settings } = this.queue
     const { outcomesMs, maxOutcomes } = settings.retention
-    // Leave out the outcomes of this plan. The last transaction has read pages only if there were too many without them.
+    // Exclude the outcomes of this plan, to match the condition under which the previous transaction prefetched the
+    // pages.
     const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(counters.ends - this.#ended.length)
     if (this.#forgetAt > now && !areTooMany) return
     while (this.#deleted < FORGOTTEN_AT_ONCE && !this.queue.isFull) {
@@ -88,13 +93,15 @@ export class Outcomes {
     }
   }
 
-  /** Stops deleting until the oldest page is past its retention. */
+  /** Schedules the next check for the time when the oldest page passes its retention. */
   #waitFor(oldest: EndedPage | undefined): void {
     const { now, settings } = this.queue
     const { outcomesMs } = settings.retention
-    // The pause lets several pages grow old. Otherwise nearly each transaction would have to read one first.
+    // Wait at least a twentieth of the retention, so that several pages expire together. Otherwise nearly every
+    // transaction would need an extra read.
     this.#forgetAt = oldest ? Math.max(oldest.at + outcomesMs, now + outcomesMs / 20) : NEVER
-    // Requests count as ends, but have no page. Without this, they would keep `#areTooMany` true.
+    // Skip the numbers before the oldest page. Replies to requests use up numbers but have no page, and would keep
+    // `#areTooMany` true.
     if (oldest) this.#pagesEndAfter = oldest.last - 1
   }
 
@@ -114,7 +121,7 @@ export class Outcomes {
     return { from: keyOf(number + 1), likelyEnds: [keyOf(number + 2 * FORGOTTEN_AT_ONCE)] }
   }
 
-  /** Reads the outcomes first only if a newer message may have one of their ids. */
+  /** Deletes a page and its outcomes. The outcomes are only read first if one of their ids may have been reused. */
   #deletePage({ first, last, ids }: EndedPage): void {
     for (const id of ids) {
       const key = this.keys.message(id)
@@ -126,8 +133,10 @@ export class Outcomes {
   }
 
   /**
-   * A later outcome of the id must stay until its own page goes. Otherwise the next message would find the id free, and not
-   * raise `highestReused`. The later page would then delete that message.
+   * Whether `key` holds an outcome that belongs to this page or an earlier one.
+   *
+   * A later outcome under the same id must stay until its own page is deleted. If it were deleted early, the next
+   * message with that id would not raise `highestReused`, and the later page would then delete that message unread.
    */
   #holdsOutcomeUpTo(key: string, last: number): boolean {
     const stored = this.plan.get(key)

@@ -1,19 +1,26 @@
 /**
- * The progress of claims, as the operations of a plan see it.
+ * Stores the progress that handlers report for their claimed messages on etcd. `Claims` uses it.
  *
- * Each transaction of a process writes the record of its claims. So only a short progress stands in the record. A longer one has
- * a key of its own, which hangs on the lease of the claim: a process of an earlier release ends claims without deleting it.
+ * A short progress value is stored inline, in the process's record of claims. Every transaction of the process rewrites
+ * that record, so a longer value gets its own key. That key is attached to the claim's lease, because older releases
+ * settle claims without deleting it.
  */
 import { createHash } from 'node:crypto'
 import type { Plan } from '../plan.ts'
 import type { ClaimRow, Keys } from '../records.ts'
 
 const SHORT_BYTES = 256
-/** A record of this size takes no more progress, because it needs its room for claims. */
+/**
+ * Once a record has reached this size, no more progress is stored inline, because the record needs its space for
+ * claims.
+ */
 const CROWDED_RECORD_BYTES = 64_000
-/** A transaction stores about so much progress. More would delay the renewals, and the next one brings the rest again. */
+/**
+ * The approximate amount of progress that one transaction writes. More would delay the lease renewals. Skipped values
+ * are sent again with the next renewal.
+ */
 const BYTES_PER_TXN = 256_000
-/** The rest of a transaction is for the head and the record. */
+/** No progress is added to a plan beyond this size, to leave space for the head and the record of claims. */
 const MAX_PLAN_BYTES = 1_000_000
 
 type Fields = Pick<ClaimRow, 'progress' | 'progressDigest'>
@@ -21,7 +28,7 @@ type Fields = Pick<ClaimRow, 'progress' | 'progressDigest'>
 export class Progress {
   readonly keys: Keys
   readonly plan: Plan
-  /** The ids of claims that have lost their key in this plan. */
+  /** The ids of the claims whose separate progress key is to be deleted by `finish`. */
   readonly #unused = new Set<string>()
   #written = 0
 
@@ -35,7 +42,10 @@ export class Progress {
     return progress === undefined ? undefined : Buffer.from(progress, 'base64')
   }
 
-  /** Stores the progress of a row, which still has its earlier one. Returns the fields for the row. */
+  /**
+   * Stores a new progress value for a claim, and returns the progress fields for its row. `row` still has the previous
+   * fields, which are returned if nothing changes.
+   */
   put(row: ClaimRow, value: Uint8Array | undefined, recordBytes: number): Fields {
     const fields = (value && this.#replace(row, Buffer.from(value), recordBytes)) ?? row
     if (fields.progressDigest !== undefined) this.#unused.delete(row.id)
@@ -50,7 +60,7 @@ export class Progress {
     for (const id of this.#unused) this.plan.delete(this.keys.progress(id))
   }
 
-  /** `undefined` if the earlier progress stays. */
+  /** Stores `value` inline or under its own key. Returns `undefined` if the previous progress is kept instead. */
   #replace({ id, lease, progressDigest: before }: ClaimRow, value: Buffer, recordBytes: number): Fields | undefined {
     const { plan } = this
     if (value.length <= SHORT_BYTES && recordBytes < CROWDED_RECORD_BYTES) return { progress: value.toString('base64') }

@@ -6,7 +6,10 @@ import { decode, encode, endOf, type Head, type Keys } from '../records.ts'
 
 const FORGOTTEN_AT_ONCE = 20
 
-/** The replies that their requesters have not read yet. Each has a row, by the instant at which it is forgotten. */
+/**
+ * Tracks the replies to requests that their requesters have not read yet, so that `EtcdQueue` can delete them after
+ * their timeout. Each reply has a row in a list that is sorted by that time.
+ */
 export class Replies {
   readonly keys: Keys
   readonly plan: Plan
@@ -20,7 +23,7 @@ export class Replies {
     this.#forgetAt = head?.replies?.forgetAt ?? NEVER
   }
 
-  /** The field that the head stores. */
+  /** The field that is stored in the queue's head. */
   get state(): Pick<Head, 'replies'> {
     return this.#count === 0 ? {} : { replies: { count: this.#count, forgetAt: this.#forgetAt } }
   }
@@ -36,7 +39,7 @@ export class Replies {
     this.plan.delete(this.#rowOf(reply))
   }
 
-  /** Deletes the replies of requesters that were killed. */
+  /** Deletes the replies that are past their timeout, for example because their requester was killed. */
   forget(queue: QueueStore): void {
     if (this.#forgetAt > queue.now) return
     const start = this.keys.rows('replies')

@@ -1,6 +1,7 @@
 /**
- * One shared limit. Each of its keys is one record, which a process changes by a compare and a put. `lifecycle/bookings.ts` has the rule,
- * and `clocks.ts` the time.
+ * Stores one shared rate limit on etcd, for `EtcdDriver.book`. Each key of the limit is one record, which is updated by
+ * compare-and-swap. `lifecycle/bookings.ts` has the algorithm, and `clocks.ts` converts between the clocks of the
+ * processes.
  */
 import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
@@ -13,10 +14,13 @@ import { decode, encode, limitKeyOf } from '../records.ts'
 import { type Clocks, type LimitRecord, MAX_SKEW_MS } from './clocks.ts'
 
 const MAX_REMEMBERED = 1_000
-/** The first try fails whenever another process has booked since our last request. Only the later ones lose races. */
+/**
+ * The maximum number of compare-and-swap tries. The first fails whenever another process has written since our last
+ * request. Only later failures indicate a real race.
+ */
 const MAX_TRIES = 10
 const MAX_PAUSE_MS = 100
-/** etcd's own limit. */
+/** The longest lease that etcd grants. */
 const MAX_LEASE_S = 9_000_000_000
 
 /** The requests for one key that share a transaction. */
@@ -33,7 +37,10 @@ export class EtcdBookings {
   readonly clocks: Clocks
   #lease: { readonly id: Promise<string>; readonly endsAt: number } | undefined
   readonly #known = new Map<string, KeyValue | undefined>()
-  /** The latest batch of each key. It waits for the batch before it, or the two would conflict. */
+  /**
+   * The latest batch for each key. A batch waits for the previous one, because concurrent writes to the same record
+   * would conflict.
+   */
   readonly #batches = new Map<string, Batch>()
 
   constructor(name: string, client: () => EtcdClient, clock: Clock, clocks: Clocks) {
@@ -74,21 +81,28 @@ export class EtcdBookings {
         if (!isLeaseGone(error)) throw error
       })
       if (replies) return replies
-      // A pause spreads the losers of a race. It also makes their record old, so each pause has two tries.
+      // A random pause separates the competing processes. It also makes the cached record stale, so pause only after
+      // every second try.
       const pauseMs = Math.min(tries * (this.clock.now() - sentAt), MAX_PAUSE_MS)
       if (tries % 2 === 0) await sleep(this.clock, pauseMs * this.clock.random())
     }
     throw new BackendUnavailableError(`other processes have changed a shared limit on etcd ${MAX_TRIES} times in a row`)
   }
 
-  /** A read grants nothing. So it trusts the clocks, and shows an operator no cooldown that has ended. */
+  /**
+   * Answers read-only requests. Nothing is granted, so no margin for clock skew is added. That margin would make an
+   * elapsed cooldown appear to be still active.
+   */
   async #read(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[]> {
     const { found } = await this.client().txn([], [{ get: key }], [])
     this.#known.set(key, found[0]?.[0])
     return this.#apply(found[0]?.[0], requests, 0).replies
   }
 
-  /** Fulfils with `undefined` if the record has changed. The transaction then reads it. */
+  /**
+   * Tries one compare-and-swap. Resolves to `undefined` if another process has changed the record. The current record
+   * is then cached for the next try.
+   */
   async #tryToWrite(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[] | undefined> {
     const stored = this.#known.get(key)
     const { replies, value, keepMs } = this.#apply(stored, requests, MAX_SKEW_MS)
@@ -115,7 +129,10 @@ export class EtcdBookings {
     return { replies: steps.map(({ reply }) => reply), value: encode(toRecord(last)), keepMs: last.expiresAt - now }
   }
 
-  /** The lease deletes an idle record. It lasts twice as long as it must, so that many bookings share it. */
+  /**
+   * Returns a lease that lasts at least `ms`, so that etcd deletes a record once it is idle. A new lease is granted for
+   * twice that time, so that many writes can share it.
+   */
   #leaseFor(ms: number): Promise<string> {
     const now = this.clock.now()
     if (!this.#lease || this.#lease.endsAt < now + ms) {

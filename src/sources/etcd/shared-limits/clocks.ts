@@ -1,11 +1,14 @@
 /**
- * Converts the instants of a shared limit between the clocks of its processes. etcd has no clock that they could share.
+ * Converts the timestamps of a shared rate limit between the clocks of different processes, because etcd has no clock
+ * that they could share. `EtcdBookings` converts each record before it applies the algorithm.
  *
- * Say that our clock is 5 s ahead of another process. We would take its new permits for old ones, and exceed the limit. So each permit
- * and cooldown stays by the clock of its author, and the record says what that clock has shown. When we read the record, that clock shows
- * at least as much. By this lower bound a permit may count too long, but never too short. Each fresh record tightens the bound.
+ * Suppose that our clock is 5 s ahead of another process's. We would mistake its new permits for old ones, and exceed
+ * the limit. So each permit and cooldown is stored in the clock of the process that created it, and the record includes
+ * a reading of that clock. By the time we read the record, that clock is at least that far. With this lower bound, a
+ * permit may count for too long, but never too briefly. Each newer record tightens the bound.
  *
- * Turns only spread the calls, and all processes move the same instant. So turns follow the fastest clock.
+ * Turns (the start times that spread the calls evenly) do not enforce the limit, and all processes advance the same
+ * timestamp for them. So they simply use the fastest clock.
  */
 import { randomBytes } from 'node:crypto'
 import type { Permit } from '../../../contract/driver/bookings.ts'
@@ -13,15 +16,16 @@ import { jumpedMs } from '../../backend/store-clock.ts'
 import type { Booked, Bookings } from '../../lifecycle/bookings.ts'
 
 /**
- * How far the clocks of the processes of a shared `rateLimit` may differ. Beyond that, the calls may exceed the limit. A new process
- * cannot tell an old permit from that of a slow clock, so it may wait up to this much longer than it must.
+ * The maximum clock difference between the processes that share a `rateLimit` on etcd. With a larger difference, the
+ * calls may exceed the limit. A newly started process may wait up to this much longer than necessary, because it does
+ * not yet know the other clocks.
  * @limit etcd
  */
 export const MAX_SKEW_MS = 10_000
-/** Another clock may run slower than ours, though by far less than this share. */
+/** An upper bound for how much slower another clock may run than ours, as a fraction. */
 const MAX_DRIFT = 0.001
 const MAX_CLOCKS = 1_000
-/** The name of the clock that turns follow. */
+/** The name under which the record stores the fastest clock, which is used for turns. */
 const FASTEST = ''
 
 /** One key of a shared limit, as etcd stores it. */
@@ -35,11 +39,11 @@ export interface LimitRecord extends Pick<Bookings, 'limit' | 'perMs' | 'dueAt' 
 
 interface Ending {
   readonly until: number
-  /** The name of the clock. */
+  /** The name of the clock that `until` refers to. */
   readonly by: string
 }
 
-/** A record by our clock, and the function that makes the next record. */
+/** A record converted to this process's clock, and a function that converts the updated state back for storage. */
 export interface Converted {
   readonly state: Bookings | undefined
   toRecord(booked: Booked): LimitRecord
@@ -47,13 +51,14 @@ export interface Converted {
 
 export class Clocks {
   readonly #id = randomBytes(6).toString('base64url')
-  /** How far each other clock was ahead of ours at least, and when. */
+  /** For each other clock, a lower bound for how far it was ahead of ours, and when that was observed. */
   readonly #bounds = new Map<string, { readonly aheadMs: number; readonly at: number }>()
 
-  /** Assumes that no clock is more than `skewMs` behind ours. */
+  /** Converts a stored record to this process's clock, assuming that no other clock is more than `skewMs` behind. */
   convert(record: LimitRecord | undefined, now: number, skewMs: number): Converted {
     this.#learn(record?.clocks ?? {}, now)
-    // The bounds hold only for a clock that never goes back. So our clock has another name after each jump.
+    // Give our clock a new name after each jump, because other processes' bounds only hold for a clock that never goes
+    // back.
     const own = `${this.#id}${jumpedMs() || ''}`
     const aheadMs = (by: string): number =>
       by === own ? 0 : Math.max(this.#boundOf(by, now), by === FASTEST ? 0 : -skewMs)
@@ -68,7 +73,8 @@ export class Clocks {
       coolsUntil: record.cooldown ? ours(record.cooldown) : 0,
       permits: record.permits.map((permit) => ({ id: permit.id, cost: permit.cost, until: ours(permit) })),
     }
-    // An unchanged permit keeps the clock of its author. Otherwise each new writer would add its own margin for skew.
+    // Store an unchanged permit in its original clock. If it were converted back, every writer would add another margin
+    // for skew.
     const unchanged = new Map(state?.permits.map((permit, index) => [textOf(permit), record?.permits[index]]))
     const toRecord = ({ state: next, expiresAt }: Booked): LimitRecord => {
       const permits = next.permits.map((permit) => unchanged.get(textOf(permit)) ?? { by: own, ...permit })

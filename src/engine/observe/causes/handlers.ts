@@ -239,7 +239,7 @@ export const HANDLERS = {
 
 function describeChange(id: string, consequence: string): string {
   return (
-    `your code has mutated a payload of message ${describeName(id)}. ${consequence}. ` +
+    `your code has mutated a payload of message ${describeName(id)} in place. ${consequence}. ` +
     'Change a copy instead: { ...payload, price }, or structuredClone(payload) for a nested field.'
   )
 }

@@ -249,7 +249,7 @@ export const PRIORITIES = [
     return orderFrom('10s', labels)
   }, 'r2 r1'),
 
-  row('faces: peek shows the order of delivery, and the stats show the oldest message', async () => {
+  row('interfaces: peek shows the order of delivery, and the stats show the oldest message', async () => {
     const q = queue(AGEING)
     await put(q, 'a', p(9))
     await at('4m').then(() => put(q, 'b'))

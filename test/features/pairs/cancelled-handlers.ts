@@ -150,7 +150,7 @@ export const CANCELLED_HANDLERS = [
       return [(await endBy('5m', run)).state, calls()]
     }, ['cancelled', 'pay@0 refund@1m..61s'])),
 
-  row('faces: error.ends reports the inputs that finish a minute after the cancel as done', async () => {
+  row('interfaces: error.ends reports the inputs that finish a minute after the cancel as done', async () => {
     const [payments, ends] = [task(), []]
     work(payments, deaf('1m'), { concurrency: 2 })
     const run = await started((run) => run.map('pay', payments, names('p1-3')).catch((error) => {

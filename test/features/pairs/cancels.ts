@@ -318,7 +318,7 @@ export const CANCELS = [
     return at('150s').then(() => calls())
   }, 'p@1m p@2m'),
 
-  row('faces: no face says cancelled of a handler that finishes in time', async () => {
+  row('interfaces: no face says cancelled of a handler that finishes in time', async () => {
     const q = queue()
     work(q, deaf('6s'))
     await put(q, 'a')

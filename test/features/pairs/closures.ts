@@ -194,7 +194,7 @@ export const CLOSURES = [
     return replaceAt('30s', run).then(() => endBy('2m', run))
   }, { result: [1, 2] }),
 
-  row('faces: a replay sees the code of the error that a step has thrown', async () => {
+  row('interfaces: a replay sees the code of the error that a step has thrown', async () => {
     const declined = throws(Object.assign(new NonRetryableError('no'), { code: 'card_declined' }))
     const run = await started((run) => step(run, 'A', declined).catch((error) => run.sleep('z', MINUTE).then(() => error.cause.code)))
     return replaceAt('30s', run).then(() => endBy('2m', run))

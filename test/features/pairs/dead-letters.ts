@@ -257,7 +257,7 @@ export const DEAD_LETTERS = [
     return at('9s').then(async () => [await waiting(dlq), deaths()])
   }, ['f1-4', 'f']),
 
-  row('faces: a routed message is dead for get, outcome and watch', async () => {
+  row('interfaces: a routed message is dead for get, outcome and watch', async () => {
     const { q, dlq } = await routing('x', takes('1s', fails), {}, { maxDeliveries: 2 })
     const seen = watch(q, 'x')
     return at('9s').then(async () => [seen(), await end(q, 'x'), await states(q, 'x'), await headers(dlq, 'attempts')])

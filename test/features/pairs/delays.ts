@@ -267,7 +267,7 @@ export const DELAYS = [
     return [calls(g1), calls(g2)]
   }, ['a@1m', '']),
 
-  row('faces: each face calls a message ready once it is due, although nobody claims', async () => {
+  row('interfaces: each face calls a message ready once it is due, although nobody claims', async () => {
     const q = queue()
     await put(q, 'a', delay('1h'))
     const early = await at('59m').then(async () => [await states(q, 'a'), (await q.retries.count()).count])

@@ -97,7 +97,7 @@ export const FORWARDS = [
       return at('9s').then(() => waiting(next))
     }, 'v1 v2'),
 
-    row(`faces: a forwarded message is done (${stores})`, async () => {
+    row(`interfaces: a forwarded message is done (${stores})`, async () => {
       const q = await holding('a')
       work(q, to(open()))
       return [await answer(q.outcome('a')), await states(q, 'a')]

@@ -320,7 +320,7 @@ export const IDS = [
     return at('10s').then(() => waiting(q))
   }, 'mail mail'),
 
-  row('faces: after keepOpen, no watcher sees the result of the old job', async () => {
+  row('interfaces: after keepOpen, no watcher sees the result of the old job', async () => {
     const q = queue()
     work(q, takes('5s', echo), { storeResult: true })
     await put(q, 'a=v1')

@@ -202,7 +202,7 @@ export const KEYS = [
     return at('3s').then(() => first(/g/))
   }, 'g1@1.2s..1.5s'),
 
-  row('faces: explain and the findings name the key that a retry blocks', async () => {
+  row('interfaces: explain and the findings name the key that a retry blocks', async () => {
     const q = await blocked()
     await at('30m')
     return [await q.explain('a2'), JSON.stringify(await q.diagnose()), await findings(q)]

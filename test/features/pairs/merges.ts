@@ -150,7 +150,7 @@ export const MERGES = [
     return at('3s').then(() => calls(a))
   }, 'u@0.6s..0.7s'),
 
-  row('faces: lanes that are reserved stay free', async () => {
+  row('interfaces: lanes that are reserved stay free', async () => {
     const [a, b] = await pair('', 'b1-10')
     serve([merge([[a.source(), { reserve: 2 }], b.source()]), handle(takes('10s'), 4)])
     await at('6s').then(() => put(a, 'a1'))

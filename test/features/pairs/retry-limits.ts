@@ -163,13 +163,13 @@ export const RETRY_LIMITS = [
     return at('1h').then(() => [count(/refund/), count(succeeded)])
   }, [0, 20]),
 
-  row('faces: get counts the attempts above the default', async () => {
+  row('interfaces: get counts the attempts above the default', async () => {
     const q = await holding('x', { limits: { maxLength: 10 } })
     work(q, fails, { retry: { attempts: 50, baseMs: HOUR } })
     return at('1s').then(() => q.get('x'))
   }, { retries: { rule: 'attempts', attemptsLeft: 49 } }),
 
-  row('faces: isLastAttempt is true only in the last of 30 attempts', async () => {
+  row('interfaces: isLastAttempt is true only in the last of 30 attempts', async () => {
     const [q, lastAttempts] = [await holding('x'), []]
     work(q, (job) => fails(job.isLastAttempt && lastAttempts.push(job.attempt)), { retry: { attempts: 30, baseMs: 0 } })
     return q.idle().then(() => lastAttempts)
@@ -287,7 +287,7 @@ export const RETRY_LIMITS = [
         return at('3m').then(() => acked(q))
       }, 16))),
 
-  storeRow('faces: another process sees how many attempts are left', async () => {
+  storeRow('interfaces: another process sees how many attempts are left', async () => {
     const q = await holding('x')
     work(q, fails, { retry: { attempts: 3, baseMs: HOUR } })
     await until(async () => (await states(q, 'x')) === 'delayed')

@@ -121,7 +121,7 @@ export const RXJS_BUFFERS = [
     return at('5s').then(() => acked(q))
   }, atMost(20)),
 
-  row('faces: the backlog shows as ready, and no finding says that its worker is missing', async () => {
+  row('interfaces: the backlog shows as ready, and no finding says that its worker is missing', async () => {
     const q = await holding('m1-200')
     serve([q, handle(echo, 2), saves('0.5s')])
     await at('70.25s')

@@ -191,7 +191,7 @@ export const SCHEDULES = [
     return at('29m').then(() => counts(next))
   }, 'delayed:2'),
 
-  row('faces: get names the next slot as the deadline', async () => {
+  row('interfaces: get names the next slot as the deadline', async () => {
     const { q } = await running({}, fails)
     return at('11m').then(() => q.get(callsOf()[0].delivery.id))
   }, { retries: { deadlineAt: date('20m') } }),

@@ -1,4 +1,4 @@
-/** Each feature that most programs use has a table, in which it meets the troubles that CONTRIBUTING.md lists. */
+/** Each feature that most programs use has a test table, which checks it in the situations that CONTRIBUTING.md lists. */
 import { PRIORITIES } from './ageing.ts'
 import { BATCHES } from './batches.ts'
 import { CANCELLED_HANDLERS } from './cancelled-handlers.ts'

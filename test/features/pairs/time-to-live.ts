@@ -287,7 +287,7 @@ export const TIMES_TO_LIVE = [
     return at('75s').then(() => end(flow))
   }, { state: 'done', result: times(2, { state: /failed|cancelled/, reason: /./ }) }),
 
-  row('faces: watch, outcome and idle hear of an expiry, although no worker runs', async () => {
+  row('interfaces: watch, outcome and idle hear of an expiry, although no worker runs', async () => {
     const q = queue()
     await put(q, 'a', ttl('10s'))
     const [seen, outcome, idle] = [watch(q, 'a'), track(q.outcome('a')), track(q.idle())]

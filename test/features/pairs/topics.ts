@@ -138,7 +138,7 @@ export const TOPICS = [
     return at('2s').then(() => [order(g), order(h)])
   }, ['f1 f2 f3 f3', 'f1 f2 f3']),
 
-  row('faces: each group has its own outcome', async () => {
+  row('interfaces: each group has its own outcome', async () => {
     const [news, g, h] = await groups()
     await put(news, 'm').then(() => work(g, fatal))
     return [await answer(g.outcome('m')), await answer(end(h, 'm'))]

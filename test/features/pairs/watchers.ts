@@ -129,7 +129,7 @@ export const WATCHERS = [
     return follow()('40s')
   }, { outcome: 'done@25s..27s' }),
 
-  row('faces: progress only rises, also when another watcher leaves', async () => {
+  row('interfaces: progress only rises, also when another watcher leaves', async () => {
     const q = await holding('a')
     const [seen, other] = [watch(q, 'a'), watch(q, 'a')]
     work(q, async ({ progress }) => { for (const n of upTo(100)) await wait(50).then(() => progress(n)) })

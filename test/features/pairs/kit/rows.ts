@@ -8,7 +8,7 @@ import { DAY, fits, START } from './times.ts'
 import { inWorld } from './world.ts'
 
 /**
- * The title begins with the kind of trouble, from the list in CONTRIBUTING.md. An object in `expected` names only the fields that matter.
+ * The title begins with its category, from the table in CONTRIBUTING.md. An object in `expected` names only the fields that matter.
  * A string with an `@` is a timeline: `a@0 a#2@1s..3s b` is a call for `a` at once, its second attempt after one to three seconds, and
  * then a call for `b` at any time.
  */

@@ -1,5 +1,6 @@
 /**
- * The checks that come before a copy marks its target. Each throws an error that says what to do.
+ * The checks that `copyStore` runs before it starts copying: the source must be idle, and the target must be a
+ * different store without messages of its own. Each check throws an error that tells the user what to do.
  */
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.ts'
 import { ATTEMPTS, holdsRecords, isPlaceOfRun, TURNS, WORKFLOW } from '../contract/reserved/names.ts'
@@ -8,7 +9,9 @@ import { Comparison, describe, type OnPage } from './comparing.ts'
 import { isMarked, isSameStore } from './mark.ts'
 import type { Queues, Side } from './side.ts'
 
-/** In the queue of a workflow, no lease of a step is due so late. */
+/**
+ * In a workflow's queue, a delayed message that is due this far in the future cannot be the lease of a running step.
+ */
 const FAR_MS = 365 * 86_400_000
 const USE_EMPTY_TARGET = 'Copy to an empty store'
 
@@ -22,7 +25,11 @@ export async function checkStores(source: Backend, target: Backend, queues: Queu
     throw new Error(`on a cluster, ${shellWord(apart)} needs a hash tag. Add ?hashTag=NAME to the target's URL`)
 }
 
-/** The source has no mark. So a target with a mark is another store, and so is one that shares no name with the source. */
+/**
+ * Throws if the source and the target are the same store. The test writes to the target, so it is skipped when the
+ * answer is clear: if they share no queue name, or if the target has the unfinished-copy marker, which the source is
+ * known not to have.
+ */
 export async function checkSecondStore(source: Backend, target: Backend, shareNames: boolean): Promise<void> {
   if (shareNames && !(await isMarked(target)) && (await isSameStore(source, target)))
     throw new Error('the source and the target are the same store')
@@ -41,7 +48,7 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
   for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
     const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
     refuseLive('a step at work', leases)
-    // The histories of all runs follow.
+    // Stop once the due times are too late for leases. What follows are the stored histories of all runs.
     if (delayed.some(({ dueAt = 0 }) => dueAt - now >= FAR_MS)) break
   }
   if (!hasInbox) return
@@ -49,10 +56,13 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
   throw new Error(`${queue} has committed enqueues or acks in its inbox that have not been applied yet. ${advice}`)
 }
 
-/** Accepts what an earlier start of this copy has stored. */
+/**
+ * Throws unless a queue of the target is unused. It may contain messages of the source, which an interrupted run of
+ * this copy has stored.
+ */
 export async function checkTarget(from: Side, to: Side, present: ExportedQueue, onPage: OnPage): Promise<void> {
   const queue = `the queue ${shellWord(to.name)} of the target`
-  // A second copy would bring back the messages that workers have handled since the first.
+  // Copying again would restore the messages that workers have processed since the first copy, so they would run twice.
   if (present.handled > 0) throw new Error(`workers have handled messages in ${queue}. ${USE_EMPTY_TARGET}`)
   if (present.hasInbox) throw new Error(`${queue} has other messages. ${USE_EMPTY_TARGET}`)
   if (present.settings.ephemeral) throw new Error(`${queue} is ephemeral. ${USE_EMPTY_TARGET}`)

@@ -1,8 +1,9 @@
 /**
- * Compares the messages of a queue in two stores, a page at a time.
+ * Compares the messages of one queue in two stores, a page at a time. `copyStore` uses it to check the target before a
+ * copy, and to verify the result afterwards.
  *
- * A copy does no upkeep, but `millrace status` and a dashboard do, on either side. So two messages also count as the same if time
- * alone can have made one of the other.
+ * The copy itself does not process due delays, leases or expiries, but `millrace status` or a dashboard can trigger
+ * that on either side. So two messages also count as equal if the passage of time alone explains their difference.
  */
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
@@ -13,7 +14,10 @@ import { shellWord } from '../contract/text/safe-text.ts'
 import { expiryOf, FOLLOW_UP_DUE_AT, NEVER } from '../sources/lifecycle/message.ts'
 import type { Side } from './side.ts'
 
-/** Redis spreads the messages of one millisecond over the next ones, and a store's time is known only up to a round trip. */
+/**
+ * The tolerance for comparing timestamps. Redis spreads the arrivals of one millisecond over the following ones, and a
+ * store's time is only known to within a round trip.
+ */
 const TOLERANCE_MS = 1_000
 
 type Found = ReadonlyMap<string, ExportedMessage>
@@ -27,8 +31,11 @@ interface Difference {
 }
 
 /**
- * Messages that each store keeps in the same order: the dead letters, or the ready messages of one priority. The order between
- * priorities follows from the arrivals and the settings. Only where ageing gives two of them the same sort key may a store decide.
+ * Identifies a group of messages whose order must be the same in both stores: the dead letters, or the ready messages
+ * of one priority.
+ *
+ * The order across priorities is not compared, because it follows from the arrival times and the settings. Stores may
+ * only differ there if ageing gives two messages the same sort key.
  */
 type List = 'dead' | number
 
@@ -36,7 +43,9 @@ interface Survey {
   readonly own: Side
   readonly other: Side
   readonly difference?: Difference
-  /** A digest of the order of each list. It leaves out the messages that the other side does not have in that list. */
+  /**
+   * A hash of the id sequence of each list. Messages that the other side does not have in the same list are excluded.
+   */
   readonly orders: ReadonlyMap<List, string>
 }
 
@@ -58,7 +67,7 @@ export class Comparison {
     return new Comparison(Math.max(source.now, target.now), source.settings.retention?.deadMs, onPage)
   }
 
-  /** Looks for each message of `own` in `other`, up to the first difference. */
+  /** Looks up each message of `own` in `other`, and stops at the first difference. */
   async survey(own: Side, other: Side): Promise<Survey> {
     const orders = new Map<List, string>()
     for await (const page of own.pages()) {
@@ -75,7 +84,10 @@ export class Comparison {
     return { own, other, orders }
   }
 
-  /** The first message that stands elsewhere on the other side. Reads a list again only if its digests differ. */
+  /**
+   * Returns the id of the first message that has a different position in the two stores. A list is only read again if
+   * its hashes differ.
+   */
   async findMisplaced(there: Survey, back: Survey): Promise<string | undefined> {
     for (const [list, digest] of there.orders) {
       if (digest === back.orders.get(list)) continue
@@ -99,7 +111,11 @@ export class Comparison {
     return isExcused ? undefined : { id: message.id }
   }
 
-  /** Due times order the delayed messages. A message that the target has deleted is imported again, behind the others. */
+  /**
+   * Returns the list in which a message's order is compared, or `undefined` if it is not compared. Delayed and claimed
+   * messages are skipped, because their due times define their order. So are messages that may have expired: if the
+   * target has deleted one, it is imported again at the end of its list.
+   */
   #listOf(message: ExportedMessage, found: Found): List | undefined {
     const { id, state, dueAt, priority } = message
     if (state !== found.get(id)?.state || dueAt !== undefined) return undefined
@@ -120,7 +136,10 @@ function digestOf(earlier: string | undefined, id: string): string {
   return hash('sha256', `${earlier} ${id}`)
 }
 
-/** Leaves out the follow-ups that have already taken the place of their message in the target. They would be handled twice. */
+/**
+ * Filters out the follow-ups that the target has already promoted to replace their original message. Importing them
+ * again would process them twice.
+ */
 export async function withoutPromoted(page: readonly ExportedMessage[], to: Side): Promise<readonly ExportedMessage[]> {
   if (!page.some(isFollowUp)) return page
   const found = await to.find(page.flatMap(idsOf))
@@ -140,7 +159,7 @@ function isPromoted(message: ExportedMessage, found: Found): boolean {
   return followed?.deliveryCount === 0 && Buffer.compare(followed.bytes, message.bytes) === 0
 }
 
-/** Whether time can have ended a message that the other side lacks. */
+/** Whether the passage of time can explain why the other side lacks this message. */
 function mayBeGone(message: ExportedMessage, now: number): boolean {
   const { id, claim } = message
   const endsWithLease = claim !== undefined && (claim.isAtMostOnce || claim.isCancelRequested || isRequest(id))
@@ -160,7 +179,10 @@ function compare(one: ExportedMessage, other: ExportedMessage, now: number): Dif
   return field === undefined ? undefined : { id: one.id, field }
 }
 
-/** A follow-up counts as enqueued when it takes the place of its message, which each side does by itself. */
+/**
+ * Whether two messages could be the same follow-up, promoted separately in each store. Promotion sets `enqueuedAt`, so
+ * their timestamps then differ.
+ */
 function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolean {
   return (
     one.enqueuedAt !== other.enqueuedAt &&
@@ -168,17 +190,20 @@ function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolea
   )
 }
 
-/** Each side finds by itself that a lease or a time to live is over, and so at another instant. */
+/**
+ * Whether a dead letter was caused by an expired lease or time to live. Each store detects that on its own, so the
+ * times of death differ.
+ */
 function isByTime({ reason, attempts }: NonNullable<ExportedMessage['death']>): boolean {
   return attempts === 0 || causeOf(reason) !== undefined
 }
 
-/** Time moves a message only to a later stage. */
+/** Ranks the states so that the passage of time can only move a message to a higher rank. */
 function stageOf({ state }: ExportedMessage): number {
   return ['claimed', 'delayed', 'ready', 'dead'].indexOf(state)
 }
 
-/** A waiting message as it is after the end of its delay, or of its time to live. */
+/** Returns a waiting message as it would be once its delay has elapsed, or its time to live has run out. */
 function afterUpkeep(message: ExportedMessage, { death }: ExportedMessage, now: number): ExportedMessage {
   if (death && hasExpired(message, now)) return { ...message, state: 'dead', dueAt: undefined, death }
   return isDue(message, now) ? { ...message, state: 'ready', dueAt: undefined } : message
@@ -192,7 +217,10 @@ function hasExpired(message: ExportedMessage, now: number): boolean {
   return (message.state === 'ready' || isDue(message, now)) && expiryOf(message) <= now
 }
 
-/** The fields as each store can keep them. UTF-8 has no half characters, so a store has one or three replacement characters for one. */
+/**
+ * Normalises a message for comparison. UTF-8 cannot encode a lone surrogate, and stores replace it with either one or
+ * three U+FFFD characters, so runs of those are collapsed.
+ */
 function fieldsOf(message: ExportedMessage): Record<string, unknown> {
   const { bytes, cursor, errors, death } = message
   const whole = (text: string): string =>

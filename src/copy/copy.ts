@@ -1,17 +1,18 @@
 /**
- * Copies all queues of a stopped service to another store. Topics, schedules and runs are queues and messages too.
+ * Implements `millrace copy`, which copies all queues of a stopped service to another store. That includes topics,
+ * schedules and workflow runs, because they are stored as queues and messages too.
  *
- *   check ──▶ mark the target, and pause its queues ──▶ copy ──▶ compare ──▶ end the pauses ──▶ clear the mark
+ *   check ──▶ mark the target, and pause its queues ──▶ copy ──▶ compare ──▶ lift the pauses ──▶ clear the mark
  *
- * A copy stores no position. A second start checks that the target has only messages of the source, and the import skips those.
- * So a kill at any instant does no harm.
+ * An interrupted copy can simply be run again, so it stores no progress. The second run checks that the target only has
+ * messages of the source, and the import skips those.
  *
- *   side.ts       one queue in one store
- *   checks.ts     refuses a source that is in use, and a wrong target
- *   mark.ts       the mark of an unfinished copy
- *   settings.ts   copies the settings and the pauses
- *   key-limits.ts copies the limits of single keys
- *   comparing.ts  compares the messages of both sides
+ *   side.ts        accesses one queue in one of the two stores
+ *   checks.ts      rejects a source that is in use, and an unsuitable target
+ *   mark.ts        marks the target while the copy is unfinished
+ *   settings.ts    copies the settings and the pauses
+ *   key-limits.ts  copies the limits of individual keys
+ *   comparing.ts   compares the messages of both stores
  */
 
 import type { Backend, ExportedMessage, ExportedQueue } from '../contract/driver/driver.ts'
@@ -27,26 +28,32 @@ import { onSide, type Queues, type Side } from './side.ts'
 
 export interface CopyProgress {
   readonly phase: 'checked' | 'copied' | 'compared'
-  /** Messages of all queues. The comparison reads each on both sides. */
+  /**
+   * The number of messages, across all queues, that this phase has processed. In the comparison, a message counts once
+   * it was read from both stores.
+   */
   readonly done: number
   readonly total: number
 }
 
 export interface CopyReport {
   readonly queues: readonly ({ readonly name: string } & ExportedQueue['counts'])[]
-  /** The names of the queues that had something which a copy does not take. */
+  /** For each kind of data that is not copied, the names of the queues that had some. */
   readonly leftBehind: Readonly<Record<'ephemeral' | 'outcomes' | 'history' | 'rates', readonly string[]>>
 }
 
 const START_AGAIN = 'If a process has used one of the stores, stop it. Then copy to an empty store'
 
-/** Rejects before it marks the target if the source is in use, or the target has other messages. Never changes a queue of the source. */
+/**
+ * Copies all queues from `source` to `target`, and verifies the result. The source's queues are never changed. If the
+ * source is in use, or the target has other messages, it rejects before anything is copied.
+ */
 export async function copyStore(
   source: Backend,
   target: Backend,
   onProgress: (progress: CopyProgress) => void,
 ): Promise<CopyReport> {
-  /** Runs `work` for one queue after the other. */
+  /** Runs `work` for each queue in sequence, and reports the progress. */
   async function runPhase(
     phase: CopyProgress['phase'],
     queues: Queues,
@@ -62,7 +69,8 @@ export async function copyStore(
       await onSide(source, name, (from) => onSide(target, name, (to) => work(from, to, queue, onPage)))
   }
 
-  // These drivers keep both stores connected, and refuse a backend that cannot copy.
+  // The two outer drivers keep both stores connected for the whole copy. Opening them also rejects a backend that does
+  // not support copying.
   return onSide(source, '', () =>
     onSide(target, '', async () => {
       const all = await readQueues(source)
@@ -78,7 +86,7 @@ export async function copyStore(
       await runPhase('checked', present, checkTarget)
 
       await setMark(target)
-      // The settings come first. Otherwise the store would have to put all messages into a new order.
+      // Copy the settings before the messages. Changing them afterwards would make the store re-sort all messages.
       for (const [name, queue] of queues) await onSide(target, name, (to) => copySettings(to, duringCopy(queue)))
       await runPhase('copied', queues, copyQueue)
       await runPhase('compared', queues, compareQueue)
@@ -132,7 +140,7 @@ async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage:
   checkSettings(from, source, before)
 }
 
-/** Gives a queue of the target its lasting settings and pauses. Workers may begin from here on. */
+/** Gives a queue of the target its final settings and pauses. After this, workers can claim from it. */
 async function finishQueue(to: Side, source: ExportedQueue): Promise<void> {
   await copySettings(to, source)
   checkSettings(to, source, await to.read())

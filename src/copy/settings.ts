@@ -1,5 +1,6 @@
 /**
- * Gives a queue of the target the settings and the pauses of the source.
+ * Copies a queue's settings and pauses from the source store to the target, and compares them. `copyStore` applies
+ * temporary settings before it imports the messages, and the final ones afterwards.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { ExportedQueue, SharedSettings } from '../contract/driver/driver.ts'
@@ -8,7 +9,10 @@ import type { Side } from './side.ts'
 
 type Settings = Partial<SharedSettings>
 
-/** Sends only what differs, because each of these calls also does what is due in the target. */
+/**
+ * Makes the target's settings and pauses equal to those of `source`. It sends only the differences, because each of
+ * these calls also makes the target process its due delays and leases.
+ */
 export async function copySettings(to: Side, source: ExportedQueue): Promise<void> {
   const { settings, paused, pausedKeys } = source
   const present = await to.read()
@@ -21,8 +25,9 @@ export async function copySettings(to: Side, source: ExportedQueue): Promise<voi
 }
 
 /**
- * The queue as the target has it until the comparison is over. The pause keeps the workers of each release away from half a store.
- * With a retention, the store could delete dead letters as they arrive.
+ * Returns the temporary state that a queue has in the target until the copy is verified. It is paused, so that workers
+ * of any release leave the half-copied store alone. Its dead-letter retention is off, so that the store does not delete
+ * dead letters as they arrive.
  */
 export function duringCopy(queue: ExportedQueue): ExportedQueue {
   if (!queue.settings.retention) return { ...queue, paused: true }
@@ -38,7 +43,7 @@ export function haveSamePauses(source: ExportedQueue, target: ExportedQueue): bo
   return source.paused === target.paused && isDeepStrictEqual(new Set(source.pausedKeys), new Set(target.pausedKeys))
 }
 
-/** The settings of the source, and the default for each setting that only the target has. */
+/** Returns the source's settings, plus the default value for each setting that only the target has. */
 function settingsFor(source: ExportedQueue, target: ExportedQueue): Settings {
   const names = Object.keys(target.settings) as (keyof Settings)[]
   const all = withDefaults(source.settings)

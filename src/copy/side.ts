@@ -1,5 +1,6 @@
 /**
- * One queue in one of the two stores of a copy.
+ * Gives `copyStore` access to one queue in either the source or the target store. It wraps the queue's driver with
+ * paging, and with retries for an unavailable store.
  */
 import { setTimeout } from 'node:timers/promises'
 import {
@@ -12,12 +13,12 @@ import {
 import { openDriver, requireVerb, type WholeDriver } from '../contract/driver/whole-driver.ts'
 import { BackendUnavailableError } from '../contract/errors/errors.ts'
 
-/** The queues of a store as they were at one moment, by their names. A topic stands before its groups. */
+/** A snapshot of a store's queues, by name. A topic comes before its groups. */
 export type Queues = ReadonlyMap<string, ExportedQueue>
 
-/** Redis serves no other client while it stores a page. */
+/** The number of messages per page. It is kept small, because Redis serves no other client while it imports a page. */
 const PAGE_SIZE = 500
-/** The pauses before the repeats of a call that the store has not answered. */
+/** The delays before each retry of a call that the store has not answered. */
 const RETRY_MS = [200, 1_000, 3_000, 6_000]
 
 export async function onSide<T>(backend: Backend, name: string, work: (side: Side) => Promise<T>): Promise<T> {
@@ -33,7 +34,10 @@ export class Side {
   readonly name: string
   readonly #driver: WholeDriver
 
-  /** Throws `UnsupportedError` if the driver cannot copy. The backend closes the driver, unless `close` comes first. */
+  /**
+   * Opens the queue's driver. Throws `UnsupportedError` if it does not support copying. If `close` is not called, the
+   * driver is closed with its backend.
+   */
   constructor(backend: Backend, name: string) {
     this.name = name
     this.#driver = openDriver(backend, name)
@@ -42,7 +46,10 @@ export class Side {
       requireVerb(this.#driver, verb, 'copy', message)
   }
 
-  /** Each call of a copy can be repeated, because a repeat changes nothing. */
+  /**
+   * Calls the driver, and retries while the store is unavailable. That is safe, because every call of a copy is
+   * idempotent.
+   */
   async call<T>(verb: (driver: WholeDriver) => Promise<T>): Promise<T> {
     for (const pauseMs of RETRY_MS) {
       try {
@@ -64,7 +71,9 @@ export class Side {
     return new Map(items.map((message) => [message.id, message]))
   }
 
-  /** Yields no empty page. Each page has one state. */
+  /**
+   * Yields the messages of the given states, page by page. A page is never empty, and has messages of only one state.
+   */
   async *pages(states: readonly ExportedState[] = EXPORTED_STATES): AsyncGenerator<readonly ExportedMessage[]> {
     for (const state of states) {
       let after: string | undefined

@@ -1,10 +1,11 @@
 /**
- * Converts the store of an older release to today's format. Only this folder knows the old formats:
+ * Converts a store that an older Millrace release has written to the current format. Call `upgrade`, or run
+ * `npx millrace upgrade`. All code that reads the old formats is in this folder:
  *
- *   old-store.ts   what the conversion of each backend offers, and the names that block it
- *   sqlite/        formats 1 and 2, in one transaction
- *   redis/         format 1, in calls of a script
- *   etcd/          format 1, in transactions under a lock
+ *   old-store.ts   the interface of a backend's conversion, and the check for reserved names
+ *   sqlite/        converts formats 1 and 2, in one transaction
+ *   redis/         converts format 1, in repeated calls of a Lua script
+ *   etcd/          converts format 1, in several transactions under a lock
  *
  * @packageDocumentation
  */
@@ -18,15 +19,15 @@ import { checkNames, type OldStore } from './old-store.ts'
 /** A queue that is stored in an old format. */
 export interface OldQueue {
   readonly name: string
-  /** Its ready, delayed and claimed messages, and its dead letters. */
+  /** The number of ready, delayed and claimed messages, plus dead letters. */
   readonly messages: number
-  /** Its ended messages. */
+  /** The number of stored outcomes of finished messages. */
   readonly outcomes: number
 }
 
-/** The formats and the queues of an upgrade. */
+/** What an upgrade converts: the old and the new format, and the affected queues. */
 export interface UpgradePlan {
-  /** The number of the old format, and that of the current format. */
+  /** The number of the old format. `to` is the number of the current format. */
   readonly from: number
   readonly to: number
   readonly queues: readonly OldQueue[]
@@ -34,11 +35,17 @@ export interface UpgradePlan {
 
 /** The result of an upgrade. */
 export interface Upgraded extends UpgradePlan {
-  /** How many old messages have `~old` after their id now, because another message of their queue had taken the id. */
+  /**
+   * The number of old messages that got the suffix `~old` on their id, because a newer message in the same queue
+   * already had that id.
+   */
   readonly renamed: number
 }
 
-/** `done` and `total` count the messages and outcomes of all queues. */
+/**
+ * The progress of an upgrade. `queue` is the queue being converted. `done` and `total` count the messages and outcomes
+ * of all queues.
+ */
 export interface UpgradeProgress {
   readonly queue: string
   readonly done: number
@@ -54,31 +61,40 @@ export interface UpgradeOptions {
 }
 
 /**
- * Reports what {@link upgrade} would convert. Changes nothing.
+ * Reports what {@link upgrade} would convert, without changing anything.
  *
- * Resolves to `undefined` if the store needs no upgrade. Rejects as `upgrade` does.
+ * Resolves to `undefined` if the store needs no upgrade. Rejects with the same errors as `upgrade`.
  */
 export function planUpgrade(backend: Backend): Promise<UpgradePlan | undefined> {
   return withOldStore(backend, planOf)
 }
 
 /**
- * Converts all queues of a backend that an older release has stored. Stop the old processes first: from now on the store
- * refuses them, so the messages that they work on are delivered again.
+ * Converts all queues that an older Millrace release has stored in a backend to the current format.
  *
- * Resolves to what it has converted, or to `undefined` if the store needs no upgrade. So you can call it at each start.
+ * Stop the old processes first. Once the upgrade starts, the store rejects their requests, so any message that they are
+ * still processing is delivered again.
  *
- * Rejects with `BackendError`, before it changes anything, if a queue or a message has a name that is reserved in this release. Rejects
- * with `BackendUnavailableError` if the store stays unreachable, and with the signal's reason when that aborts.
- * An upgrade that ends early, even because it is killed, loses nothing. Its queue is refused until another upgrade has finished it.
+ * Resolves to a summary of what was converted, or to `undefined` if the store needs no upgrade. So it is safe to call
+ * at every start.
+ *
+ * Rejects with:
+ * - `BackendError` if a queue name or a message id is reserved in this release. Nothing is changed in that case.
+ * - `BackendUnavailableError` if the store stays unreachable.
+ * - the signal's reason, if `signal` aborts.
+ *
+ * An interrupted upgrade loses no data, even if the process is killed. The queue that it was converting stays unusable
+ * until you run the upgrade again.
  *
  * @remarks
- * A claimed message that was cancelled ends as cancelled, and one that `take()` had claimed counts as dropped. The outcomes of
- * messages with reserved names are not kept. On Redis, the counts of a second upgrade leave out the messages that the first has converted.
+ * A claimed message that was cancelled ends as cancelled. A message that `take()` had claimed counts as dropped.
+ * Outcomes with reserved ids are not kept. On Redis, a resumed upgrade does not count the messages that the first run
+ * has converted.
  *
- * A queue with messages of both 0.1.0 and 0.2.0 keeps the settings of 0.2.0. On Redis, two of its messages may have the same id. If
- * both wait with the same payload, key and headers, only one stays. Otherwise the old one gets `~old` after its id. On etcd, the
- * upgrade brings back the newer messages that an old worker has dropped.
+ * A queue that was used by both 0.1.0 and 0.2.0 keeps the settings of 0.2.0. On Redis, such a queue can have an old and
+ * a new message with the same id. If both are waiting and have the same payload, key and headers, only one is kept.
+ * Otherwise the old message's id gets the suffix `~old`. On etcd, the upgrade restores any newer messages that an old
+ * worker has dropped.
  *
  * @example
  * const backend = redisBackend('redis://127.0.0.1:6379')
@@ -97,7 +113,7 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
     let done = 0
     signal.throwIfAborted()
     for await (const batch of store.convert(plan.queues, signal)) {
-      // An old process may have added messages after they were counted.
+      // Cap `done` at `total`, because an old process may have added messages after they were counted.
       done = Math.min(total, done + batch.done)
       renamed += batch.renamed
       await onProgress?.({ queue: batch.queue, done, total })
@@ -108,7 +124,10 @@ export async function upgrade(backend: Backend, options: UpgradeOptions = {}): P
   return first && { ...first, renamed }
 }
 
-/** A store that does not answer may have stored the last batch or not. A new run finds out. */
+/**
+ * The retry policy for an unreachable store. The last batch may or may not have been stored, so each retry inspects the
+ * store again.
+ */
 const RETRIES = {
   baseMs: 200,
   maxAttempts: 4,
@@ -125,7 +144,7 @@ async function planOf(store: OldStore): Promise<UpgradePlan | undefined> {
   return { ...found, queues: queues.sort((a, b) => (a.name < b.name ? -1 : 1)) }
 }
 
-/** Loads the code of one backend only, because the others would load their backends. */
+/** Loads each backend's conversion on demand, because importing a conversion also loads that backend's code. */
 const CONVERSIONS: Readonly<Record<string, () => Promise<{ oldStoreOf(backend: never): OldStore }>>> = {
   sqlite: () => import('./sqlite/store.ts'),
   redis: () => import('./redis/store.ts'),
@@ -139,7 +158,7 @@ async function withOldStore<T>(backend: Backend, work: (store: OldStore) => Prom
   if (!backend.isOpen) throw backend.closedError()
   const conversion = await CONVERSIONS[backend.name]?.()
   if (!conversion) return undefined
-  // An open driver keeps the store connected.
+  // Keep a driver open, so that the backend stays connected during the work.
   const driver = backend.open('', { close: () => driver.close() })
   try {
     return await work(conversion.oldStoreOf(backend as never))

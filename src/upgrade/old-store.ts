@@ -1,8 +1,9 @@
 /**
- * The interface of each backend's conversion.
+ * Defines `OldStore`, the interface that each backend's conversion implements for `upgrade()`, and the check for names
+ * that have since become reserved.
  *
- * Two kinds of names are reserved today: queues that begin with `@topic/`, and ids that begin with `@request/`. A message
- * under such a name blocks the upgrade. An outcome under such an id is left out, because no call can reach it.
+ * Queue names that start with `@topic/` and ids that start with `@request/` are now reserved. An old message with such
+ * a name blocks the upgrade. An old outcome with such an id is dropped, because no API call could read it.
  */
 import { BackendError, describeValue } from '../contract/errors/errors.ts'
 import { topicOf } from '../contract/reserved/names.ts'
@@ -11,7 +12,7 @@ export interface FoundQueue {
   readonly name: string
   readonly messages: number
   readonly outcomes: number
-  /** The id of one of its messages that is reserved today, if there is one. */
+  /** The id of one of the queue's messages that is now reserved, if there is any. */
   readonly reservedId?: string | undefined
 }
 
@@ -21,18 +22,24 @@ export interface Found {
   readonly queues: readonly FoundQueue[]
 }
 
-/** One change that the store has confirmed. */
+/** The result of one batch that the store has committed. */
 export interface ConvertedBatch {
   readonly queue: string
-  /** How many messages and outcomes the batch has dealt with. */
+  /** The number of messages and outcomes that the batch has processed. */
   readonly done: number
   readonly renamed: number
 }
 
 export interface OldStore {
-  /** Changes nothing. `undefined` if all of the store has today's format. */
+  /**
+   * Finds the old queues without changing anything. Resolves to `undefined` if the whole store is in the current
+   * format.
+   */
   inspect(): Promise<Found | undefined>
-  /** The caller may stop after any batch. The next call goes on from what the store holds. */
+  /**
+   * Converts the queues batch by batch. The caller may stop after any batch, and a later call resumes from the state of
+   * the store.
+   */
   convert(queues: readonly FoundQueue[], signal: AbortSignal): AsyncIterable<ConvertedBatch>
 }
 

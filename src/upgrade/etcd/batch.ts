@@ -1,5 +1,6 @@
 /**
- * The writes of one transaction of an upgrade: messages in today's format, and the head that counts them.
+ * Collects the writes for one transaction of an etcd upgrade: the converted messages in the current format, and the
+ * queue's head with the updated counters. `Conversion` creates one `Batch` per transaction.
  */
 import { isRequest } from '../../contract/reserved/names.ts'
 import { DEFAULT_SETTINGS } from '../../contract/settings/settings.ts'
@@ -14,7 +15,7 @@ import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from
 export class Batch {
   readonly keys: Keys
   readonly before: Head
-  /** Only collects writes, so it needs no holder and no leases. */
+  /** This plan is only used to collect writes, so it gets placeholders for the holder and the leases. */
   readonly plan = new Plan(new Known(), '', undefined as never, false, 0, 0)
   readonly #counters: Counters
   readonly #messages: Messages
@@ -27,7 +28,7 @@ export class Batch {
     this.#messages = new Messages(keys, this.plan, before.numbers)
   }
 
-  /** Replaces the old value of an id by today's keys. */
+  /** Replaces the old value of one message or outcome with its keys in the current format. */
   convert(listed: Listed, stored: Buffer): void {
     const { id } = listed
     this.plan.delete(this.keys.message(id))
@@ -45,7 +46,7 @@ export class Batch {
     }
   }
 
-  /** Deletes a key of the old format. A session passes its totals on. */
+  /** Deletes a key of the old format. If it is an old session record, its totals are added to the queue's counters. */
   delete(key: string, value?: Buffer): void {
     this.plan.delete(key)
     if (!value || !key.startsWith(this.keys.holders)) return
@@ -53,7 +54,10 @@ export class Batch {
     for (const [index, total] of TOTALS.entries()) this.#counters[total] += t[index] ?? 0
   }
 
-  /** Lists a message of today's format again. An old process has deleted its row, and has counted it as dropped. */
+  /**
+   * Restores the list row of a current-format message. An old process had deleted that row, and counted the message as
+   * dropped.
+   */
   restore(message: Message, state: 'ready' | 'delayed'): void {
     this.#messages.put(message, state)
     this.#counters.dropped = Math.max(0, this.#counters.dropped - 1)
@@ -94,7 +98,7 @@ export class Batch {
     this.#messages.put(message, state)
   }
 
-  /** Leaves out an outcome that is forgotten, because it would push a newer one out. */
+  /** Stores an outcome. One that is past its retention is skipped, because it could push out a newer outcome. */
   #end(id: string, state: EndState, ending: Omit<Ending, 'number'>): void {
     const { outcomesMs } = this.before.named.retention ?? DEFAULT_SETTINGS.retention
     if (isRequest(id) || ending.at + outcomesMs <= Date.now()) return

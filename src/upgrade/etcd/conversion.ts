@@ -1,15 +1,17 @@
 /**
- * Converts one queue on etcd:
+ * Converts one etcd queue from format 1 to the current format. `store.ts` runs a `Conversion` for each old queue. It
+ * has these phases:
  *
- *     lock      the head gets version 1, and `w/meta` the digit 2. Both releases are refused from now on
- *     freeze    each old session gets the digit 2, because an old settlement compares only its session
- *     convert   each transaction replaces the values of some ids
- *     clean     the old index goes
- *     restore   messages that an old process has dropped get their rows again
- *     unlock    the head gets today's version
+ *     lock      sets the head's version to 1, and the format digit of `w/meta` to 2. Old and new processes now reject the queue
+ *     freeze    sets the digit of each old session record to 2, because an old settlement only compares that record
+ *     convert   replaces the values of the messages, a batch of ids per transaction
+ *     clean     deletes the old index
+ *     restore   re-lists the current-format messages that an old process has dropped
+ *     unlock    sets the head's version to the current format
  *
- * The old index does not change before all ids are converted. So a second run finds the same list, and passes over the ids
- * whose value is new. Each transaction compares and writes the head, so only one upgrade goes on at a time.
+ * An interrupted conversion can be resumed. The old index is unchanged until all ids are converted, so a second run
+ * finds the same list, and skips the ids whose value is already new. Each batch compares and rewrites the head, so only
+ * one upgrade can make progress at a time.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -35,16 +37,19 @@ import { Batch } from './batch.ts'
 import { frozen, isFrozen, isOld, type Listed, listAll, type Meta, parse, SIGNALS } from './old-format.ts'
 import { readIndex, readKeys, readRange } from './reading.ts'
 
-/** One transaction deals with at most so many ids, and with so many bytes unless it has only one id. */
+/** One transaction converts at most `MAX_IDS` ids and `MAX_BYTES` bytes. A single id may exceed the byte limit. */
 const MAX_IDS = 200
 const MAX_BYTES = 500_000
-/** The first read is short, because the values may be large. */
+/** The first batch is small, because the size of the values is not known yet. */
 const FIRST_IDS = 8
 
 const FIRST_PATIENCE_MS = 5_000
 const POLL_MS = 100
 
-/** A conversion lists no message under its key. */
+/**
+ * The error text for a queue that already has claim limits. It is rejected because the conversion does not add messages
+ * to the per-key lists.
+ */
 const HAS_LIMITS = 'also has keys of format 1. Turn perKey, rate and limits.maxClaimed off until the upgrade has ended'
 
 const NEW_HEAD: Head = {
@@ -65,7 +70,7 @@ export class Conversion {
     this.keys = keys
   }
 
-  /** Yields after each transaction how many ids it has dealt with. */
+  /** Runs the conversion. After each transaction, it yields the number of ids that it has processed. */
   async *run(): AsyncGenerator<number> {
     for (let patienceMs = FIRST_PATIENCE_MS; await this.#lock(); patienceMs *= 2) {
       try {
@@ -87,11 +92,14 @@ export class Conversion {
     yield* this.#restore()
     const batch = this.#newBatch()
     for (const signal of SIGNALS) batch.delete(this.keys.root + signal)
-    // The first request looks up what is due, and which outcomes are forgotten.
+    // Set both due times to 0, so that the first request checks for due messages and expired outcomes.
     await this.#commit(batch, { v: VERSION, dueAt: 0, forgetAt: 0 })
   }
 
-  /** Takes the lock, also from another upgrade: that one may have been killed. `false` if the queue needs no upgrade. */
+  /**
+   * Takes the upgrade lock, even from another upgrade, which may have been killed. Resolves to `false` if the queue
+   * needs no upgrade.
+   */
   async #lock(): Promise<boolean> {
     const { keys } = this
     for (;;) {
@@ -107,7 +115,7 @@ export class Conversion {
     }
   }
 
-  /** Waits until the upgrade that has the lock has finished, or has written nothing for so long. */
+  /** Waits until the upgrade that holds the lock has finished, or has written nothing for `patienceMs`. */
   async *#waitForOther(patienceMs: number): AsyncGenerator<number> {
     for (let changedAt = performance.now(); performance.now() - changedAt < patienceMs; await sleep(POLL_MS)) {
       const [head] = await readKeys(this.client, [this.keys.head])
@@ -118,7 +126,10 @@ export class Conversion {
     }
   }
 
-  /** `true` if it has found all sessions frozen. */
+  /**
+   * Freezes the old session records. Resolves to `true` if all of them were already frozen, so the caller repeats it
+   * until then.
+   */
   async #freeze(): Promise<boolean> {
     let isAll = true
     for await (const { key, value, revision } of readRange(this.client, this.keys.holders)) {
@@ -160,7 +171,10 @@ export class Conversion {
     }
   }
 
-  /** An old process deletes a row that it cannot read. That happened to rows of today's format, in a queue with both. */
+  /**
+   * Restores the missing list rows of current-format messages. An old process deletes any row that it cannot parse,
+   * which happens in a queue that both releases have used.
+   */
   async *#restore(): AsyncGenerator<number> {
     const { client, keys } = this
     const listed = new Set<string>()
@@ -206,7 +220,10 @@ export class Conversion {
   }
 }
 
-/** Adds the old settings that the queue does not have yet. An ageing would not fit the sort keys of its ready messages. */
+/**
+ * Adds the old settings that the queue does not have yet. The old `ageing` is skipped if the queue already has ready
+ * messages, because their sort keys would not match it.
+ */
 function withOldSettings(head: Head, { settings, paused }: Meta): Head {
   const { ageing, limits, ...others } = settings
   const old: Partial<SharedSettings> = {

@@ -1,12 +1,14 @@
 /**
- * Reads format 1 on etcd. A value is the digit of the format and then JSON. Under the root of a queue stand:
+ * Parses format 1 of the etcd backend, for the upgrade in `conversion.ts`. A value in that format is the format's digit
+ * followed by JSON. A queue has these keys:
  *
  *   w/meta            the settings            r/<position>      a ready message, as an `Entry`
  *   m/<id>            a header and payload    d/<due at>…       a delayed message, as an `Entry`
  *   s/<session>       totals and claims       x/<id>            a dead letter
- *   c/<session>/<n>   a page of claims        e/<session>/…     a page of ended ids
+ *   c/<session>/<n>   a page of claims        e/<session>/…     a page of finished ids
  *
- * `t/`, `y/` and `p/` only help to find these. Today's format uses the same letters, but its values begin with a zero byte.
+ * The keys under `t/`, `y/` and `p/` are only auxiliary. The current format uses the same prefixes, but its values
+ * start with a zero byte.
  */
 import type { SharedSettings } from '../../contract/settings/settings.ts'
 import type { KeyValue } from '../../sources/etcd/client/client.ts'
@@ -20,13 +22,13 @@ import {
   newMessage,
 } from '../../sources/lifecycle/message.ts'
 
-/** The letters of the keys that say where the messages are. */
+/** The prefixes of the old index: the keys that record the state and the position of each message. */
 export const INDEX = ['c/', 'd/', 'e/', 'r/', 's/', 't/', 'x/', 'y/']
-/** The keys under `w/` that only the old release needs, beside `w/meta`. */
+/** The keys under `w/` that only the old release uses. The upgrade deletes them, but keeps `w/meta`. */
 export const SIGNALS = ['w/arrivals', 'w/front', 'w/news']
 
 const OPEN = '1'.charCodeAt(0)
-/** An old process refuses a value of a newer format, and so stops. */
+/** The digit with which the upgrade freezes an old value. An old process takes it for a newer format, and stops. */
 const FROZEN = '2'.charCodeAt(0)
 
 export function isOld(value: Buffer | undefined): value is Buffer {
@@ -51,9 +53,11 @@ export interface Meta {
 }
 
 export interface Session {
-  /** Begins with the totals, in the order of `TOTALS`. */
+  /** The session's counters. The first entries are the totals, in the order of `TOTALS`. */
   readonly t: readonly number[]
-  /** The pages with open claims. The last two fields have one bit for each claim, in hexadecimal. */
+  /**
+   * The pages that have unsettled claims. `settled` and `cancelled` are hexadecimal bit masks, with one bit per claim.
+   */
   readonly c: readonly [page: number, lease: string, size: number, settled: string, cancelled: string][]
 }
 
@@ -73,7 +77,10 @@ interface Header {
   }
 }
 
-/** The state of one id in the index. A claim ends as `cancelled` or `dropped`, or else is `ready` again. */
+/**
+ * The state that one id has in the old index. An old claim becomes `cancelled` if it was cancelled, `dropped` if
+ * `take()` made it, and otherwise `ready`.
+ */
 export type Listed = { readonly id: string } & (
   | { readonly state: 'ready' | 'delayed'; readonly entry: Entry; readonly arrivedAt: number }
   | { readonly state: 'dead'; readonly entry: Entry; readonly ending: Omit<Ending, 'number'> }
@@ -84,7 +91,10 @@ export type Listed = { readonly id: string } & (
 
 type Values = readonly (readonly [key: string, value: Buffer])[]
 
-/** All ids of a queue, each state in its order. `index` has the old values under `INDEX`, in the order of their keys. */
+/**
+ * Lists all ids of a queue, in order within each state. `index` has the old values under the `INDEX` prefixes, sorted
+ * by key.
+ */
 export function listAll(index: readonly KeyValue[], { root }: Keys, hasAgeing: boolean): Listed[] {
   const under = (letter: string): Values =>
     index.flatMap(({ key, value }) =>
@@ -119,7 +129,10 @@ function claimsIn(sessions: Values, pages: ReadonlyMap<string, Buffer>) {
   )
 }
 
-/** The old order followed the commits, and today's follows the instants. So no instant may fall, whatever a clock said. */
+/**
+ * Sorts the ready messages in their old order, which followed the commits. The current format sorts by arrival time, so
+ * the times are raised where needed to never decrease. With ageing, they are left unchanged.
+ */
 function byArrival(entries: readonly Entry[], hasAgeing: boolean): Listed[] {
   let latest = 0
   return entries
@@ -146,13 +159,16 @@ function endedIn(values: Values): Listed[] {
     .flatMap(({ at, ids }) => ids.map((id) => ({ id, state: 'ended', at }) as const))
 }
 
-/** The value under `m/`: the digit, the length of the header, the header, and the payload or the result. */
+/**
+ * Splits a value under `m/` into its header and its payload or result. The layout is: the format digit, the header's
+ * length, the header, and the bytes.
+ */
 function split(stored: Buffer): readonly [Header, Buffer] {
   const end = 5 + stored.readUInt32BE(1)
   return [JSON.parse(stored.toString('utf8', 5, end)), stored.subarray(end)]
 }
 
-/** The message of an entry, without its position. */
+/** Builds a current-format message from an old entry and its stored value. The caller assigns its position. */
 export function messageOf(entry: Entry, stored: Buffer, arrivedAt: number): Message {
   const [id, priority, , , , attempt, deliveryCount, expiresAt, deadLettersOnExpiry, , ...errors] = entry
   const [{ enqueuedAt, key, headers }, bytes] = split(stored)
@@ -162,13 +178,16 @@ export function messageOf(entry: Entry, stored: Buffer, arrivedAt: number): Mess
     enqueuedAt,
   )
   Object.assign(message, { arrivedAt, attempt, deliveryCount }, errors.length > 0 && { errors })
-  // An old time to live counts from the enqueue, and today's from the arrival.
+  // The old format stores an absolute expiry time. The current `ttlMs` counts from the arrival.
   if (expiresAt > 0) message.ttlMs = expiresAt - arrivedAt
   message.dueAt = expiryOf(message)
   return message
 }
 
-/** How a message has ended. A small message that was acked without a result still has its payload. */
+/**
+ * Reads the outcome of a finished message. The bytes are only a result if the header says so, because a small message
+ * that was acked without a result still has its payload there.
+ */
 export function endingOf(stored: Buffer): { readonly state: EndState } & Pick<Ending, 'reason' | 'result'> {
   const [{ end }, bytes] = split(stored)
   const { state = 'done', reason, result } = end ?? {}

@@ -1,10 +1,12 @@
+/** Helpers with which the etcd upgrade reads single keys, whole ranges, and the index of an old queue. */
+
 import type { EtcdClient, KeyValue } from '../../sources/etcd/client/client.ts'
 import { endOf, type Keys } from '../../sources/etcd/records.ts'
 import { INDEX, isOld } from './old-format.ts'
 
 const ROWS_AT_ONCE = 1_000
 
-/** The values of these keys at one instant. */
+/** Reads the given keys in one transaction, so that the values are consistent. */
 export async function readKeys(client: EtcdClient, keys: readonly string[]): Promise<(KeyValue | undefined)[]> {
   const { found } = await client.txn(
     [],
@@ -25,7 +27,10 @@ export async function* readRange(client: EtcdClient, prefix: string): AsyncGener
   }
 }
 
-/** The old values that say where the messages of a queue are. They hold no payloads. */
+/**
+ * Reads the old index of a queue: the values that record the state and the position of each message. They contain no
+ * payloads.
+ */
 export async function readIndex(client: EtcdClient, { root }: Keys): Promise<KeyValue[]> {
   const index: KeyValue[] = []
   for (const letter of INDEX) {

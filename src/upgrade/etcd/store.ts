@@ -1,9 +1,10 @@
 /**
- * Finds the queues of format 1 on etcd.
+ * The etcd implementation of `OldStore`, which `upgrade()` loads for an etcd backend. It finds the queues in format 1,
+ * and converts them one after another.
  *
- *   conversion.ts   the phases for one queue, and why a kill between them loses nothing
- *   batch.ts        writes today's format
- *   old-format.ts   reads the old format
+ *   conversion.ts   the phases of converting one queue, and why an interruption loses nothing
+ *   batch.ts        writes the current format
+ *   old-format.ts   parses the old format
  *   reading.ts      reads keys and ranges
  */
 import { isRequest } from '../../contract/reserved/names.ts'

@@ -1,24 +1,26 @@
--- Converts one queue of format 1. Each call is one atomic operation, and the old hash `:q` says which comes next:
+-- Converts one Redis queue from format 1 to the current format. `store.ts` calls this script repeatedly. Each call is
+-- atomic, and the old hash `:q` records which stage comes next:
 --
---   format 1        begin   both releases are refused from now on; the settings and totals move
---   stage listing   list    puts the ids of some records into `:upgrade`, in the order in which they have to move
---   stage moving    move    moves some records; the last batch gives the queue today's version
+--   format 1        begin   locks out old and new processes, and moves the settings and totals
+--   stage listing   list    adds a batch of record ids to `:upgrade`, sorted in the order in which they must move
+--   stage moving    move    converts a batch of records. The last call sets the queue's version to the current format
 --
--- `:q` stays with format 2, because that is how an old process learns that it must not write.
+-- `:q` is kept afterwards, with format 2, because that tells an old process that it must not write.
 --
--- The queue may have messages of today's format already. So this script stores by the same modules as an enqueue.
+-- The queue may already have messages in the current format. So this script stores messages through the same modules as
+-- an enqueue.
 
 local queue, verb, args = ownQueue, ARGV[2], cjson.decode(ARGV[3])
 
--- The old keys follow those of the queue, as `store.ts` lists them.
+-- The keys of the old format come after the queue's current keys, in the order of `OLD_SUFFIXES` in `store.ts`.
 local firstOldKey = FAILED_KEY + 1
 local records, payloads, work, head = KEYS[firstOldKey], KEYS[firstOldKey + 1], KEYS[firstOldKey + 2], KEYS[#KEYS]
 
 local perBatch, bytesPerBatch = 500, 8 * 1024 * 1024
--- The states of an old record. From `done` on it is an outcome, in the order of today's kinds.
+-- The states of an old record. States from `done` upwards are outcomes, in the same order as the current kinds.
 local delayed, claimed, dead, done = 1, 2, 3, 4
 local isTaken, isCancelled, deadLettersOnExpiry = 1, 2, 8
--- An old arrival is 11 hexadecimal digits of time, and 8 that count.
+-- An old arrival consists of 11 hexadecimal digits for the time, and 8 for a counter.
 local noArrival = string.rep('0', 19)
 
 local function decode(id, packed)
@@ -38,13 +40,13 @@ local function inspect()
   return { messages = messages, outcomes = outcomes, isEphemeral = QueueStore.has(queue, IS_EPHEMERAL) }
 end
 
--- The next cursor, and the id of a message that is reserved today.
+-- Scans one page of ids. Returns the next cursor, and a message id that is now reserved, if it has found one.
 local function find_reserved(cursor)
   local found = call('HSCAN', payloads, cursor, 'MATCH', REQUEST_PREFIX .. '*', 'COUNT', MAX_PER_OPERATION)
   return { cursor = found[1], id = found[2][1] }
 end
 
--- Stores each old setting that the queue does not have yet. One that the queue refuses is left out.
+-- Stores each old setting that the queue does not have yet. A setting that the queue rejects is skipped.
 local function move_settings()
   for _, name in ipairs({ 'codec', 'maxDeliveries', 'ageing', 'limits', 'retention' }) do
     local text = call('HGET', head, 'setting:' .. name) or name == 'codec' and '"json"'
@@ -68,11 +70,12 @@ local function begin()
   queue[VERSION] = 1
 end
 
--- Outcomes come first, from the newest. Then come the messages by arrival, and then the dead letters by death.
+-- Adds a batch of records to the work list. Its order is: outcomes (newest first), then messages by arrival, then dead
+-- letters in the order in which they died.
 local function list()
   local found = call('HSCAN', records, call('HGET', head, 'cursor'), 'COUNT', perBatch)
   for i = 1, #found[2], 2 do
-    -- The old release too passes over a value that is no record.
+    -- Skip a value that cannot be decoded, as the old release did.
     local isRecord, old = pcall(decode, found[2][i], found[2][i + 1])
     if isRecord then
       local order = old.state >= done and -old.at or old.state == dead and old.extra.number or 0
@@ -82,7 +85,8 @@ local function list()
   call('HSET', head, 'cursor', found[1], 'stage', found[1] == '0' and 'moving' or 'listing')
 end
 
--- Puts an outcome before all others. Leaves it out if it is forgotten, or if its id is reserved or taken.
+-- Stores an outcome as the oldest one. Skips it if it is past its retention, or if its id is reserved or already in
+-- use.
 local function move_outcome(old)
   local isForgotten = old.at + QueueStore.settings(queue).retention.outcomesMs <= now
   local isReserved = sub(old.id, 1, #REQUEST_PREFIX) == REQUEST_PREFIX
@@ -102,7 +106,8 @@ end
 
 local latest, renamed = tonumber(call('HGET', head, 'latest') or 0), 0
 
--- Finds a free id for a message. Returns nil if the queue has the same message already.
+-- Returns a free id for an old message, adding `~old` if necessary. Returns nil if the queue already has the same
+-- message.
 local function free_id(message)
   local id, present = message.id, QueueStore.read(queue, message.id)
   if not present then return id end
@@ -120,12 +125,12 @@ local function store_dead(old, message)
   call('ZADD', queue[DEAD_KEY], call('HINCRBY', queue[QUEUE_KEY], 'deaths', 1), message.id)
 end
 
--- A claimed message becomes ready in its old position, as after a release.
+-- Stores a ready, delayed or claimed message. A claimed message becomes ready in its old position, as after a release.
 local function store_waiting(old, message)
   local arrivedAt = tonumber(sub(old.arrival, 1, 11), 16)
   latest = math.max(arrivedAt, latest + arrival_gap_at(latest))
   message.arrival = pack_struct(ARRIVAL_LAYOUT, latest)
-  -- An old time to live counts from the enqueue, and today's from the arrival.
+  -- The old format stores an absolute expiry time. The current time to live counts from the arrival.
   if old.expiresAt >= 0 then message.more.ttl = old.expiresAt - math.floor(latest) end
   queue[BYTES] = queue[BYTES] + old.size
   QueueStore.write(queue, message)
@@ -154,14 +159,15 @@ local function delete_old_keys()
   call('HSET', head, 'format', 2)
 end
 
--- Returns how many records it has moved.
+-- Converts one batch of records from the work list, and returns how many. When the list is empty, it finishes the
+-- upgrade.
 local function move()
   local moved, bytes = 0, 0
   for _, entry in ipairs(call('ZRANGE', work, 0, perBatch - 1)) do
     if bytes > bytesPerBatch then break end
     local id = sub(entry, #noArrival + 1)
     local packed, payload = call('HGET', records, id), call('HGET', payloads, id) or ''
-    -- The server may have evicted the records.
+    -- The record can be missing, if the server has evicted the hash of records.
     local old = packed and decode(id, packed)
     if old and old.state >= done then move_outcome(old) elseif old then move_message(old, payload) end
     call('HDEL', records, id)

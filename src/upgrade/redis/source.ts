@@ -1,5 +1,6 @@
 /**
- * The text of the script that converts a queue. The build replaces this module by one with the finished text.
+ * Assembles the Lua script that upgrades a Redis queue, from `convert.lua` and the Redis backend's Lua modules.
+ * `store.ts` runs it. In the published package, the build replaces this module with the finished script text.
  */
 import { readFileSync } from 'node:fs'
 import { scriptWith } from '../../sources/redis/source.ts'

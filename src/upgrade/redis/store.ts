@@ -1,5 +1,6 @@
 /**
- * Finds the queues of format 1 on a Redis server, and calls `convert.lua` for each until it is done.
+ * The Redis implementation of `OldStore`, which `upgrade()` loads for a Redis backend. It finds the queues in format 1,
+ * and calls `convert.lua` for each of them until the queue is converted.
  */
 import { BackendError, describeValue } from '../../contract/errors/errors.ts'
 import type { RedisBackend } from '../../sources/redis/backend.ts'
@@ -10,17 +11,20 @@ import { keysOf, OLD_SUFFIX, OLD_VERSION, VERSION } from '../../sources/redis/ke
 import { type FoundQueue, isReserved, type OldStore } from '../old-store.ts'
 import { SOURCE } from './source.ts'
 
-/** The records, the payloads, the list of the upgrade, the sets of the states, and the settings. */
+/**
+ * The key suffixes that the script needs, in order: the old records, the old payloads, the upgrade's work list, the old
+ * sets for each state, and the old settings.
+ */
 const OLD_SUFFIXES = ['m', 'p', 'upgrade', ...['r', 'o', 'd', 'c', 't', 'x', 'e'], OLD_SUFFIX]
 
 export function oldStoreOf(backend: RedisBackend): OldStore {
   const script = new Script(SOURCE)
 
-  /** Fulfils with `undefined` for a queue that needs no upgrade. */
+  /** Runs one command of the script. Resolves to `undefined` if the queue needs no upgrade. */
   async function call(queue: string, verb: string, args = {}): Promise<Fields | undefined> {
     const prefix = backend.oldPrefixOf(queue)
     const keys = [...keysOf(prefix), ...OLD_SUFFIXES.map((suffix) => `${prefix}:${suffix}`)]
-    // The first argument names a session, and the script needs none.
+    // The first argument is normally a session id, which this script does not need.
     const reply = await backend.run(script, keys, ['', verb, JSON.stringify(args)])
     const refusal = refusalIn(reply, () => queue)
     if (refusal) throw refusal

@@ -1,8 +1,9 @@
 /**
- * Copies the tables of formats 1 and 2 into today's. The two differ by one index.
+ * Converts a SQLite file from format 1 or 2 to the current format, by copying its rows into new tables. The two old
+ * formats differ only by one index. `prepareTables` in the SQLite backend calls it when it opens an old file.
  *
- * The caller's transaction makes this all or nothing. An old process reads the version in each of its transactions, so it is
- * refused from then on. Its claims stay until their leases end.
+ * The caller's transaction makes the conversion atomic. An old process checks the version in each of its transactions,
+ * so it is locked out afterwards. Its claims remain until their leases expire.
  */
 import { sortKeyOf } from '../../sources/lifecycle/order.ts'
 import { prepare, type SqliteDatabase } from '../../sources/sqlite/database.ts'
@@ -20,7 +21,7 @@ ALTER TABLE millrace_messages RENAME TO millrace_old_messages;`
 
 const SAME_NUMBERS =
   'wakes, cancels, ready, delayed, claimed, dead, bytes, readyBytes, arrivals, deaths, ends, latestArrivalAt'
-/** `nextDueAt` is 0, so that the first request looks up what is due. */
+/** Copies the queues. `nextDueAt` is set to 0, so that the first request checks for due messages. */
 const COPY_QUEUES = `INSERT INTO millrace_queues (id, name, settings, isPaused, nextDueAt, fence,
   enqueued, acked, forwarded, purged, expired, cancelled, dropped, ${SAME_NUMBERS})
 SELECT id, name,
@@ -31,7 +32,10 @@ FROM millrace_old_queues WHERE name NOT GLOB '@topic/*';`
 
 const SAME_COLUMNS = `seq, queue, id, state, rank, place, arrivedAt, arrival, priority, size, enqueuedAt, attempt, deliveryCount,
   fence, consumer, endNumber, endedAt, attempts, reason, errors, progress, result, key, headers, bytes`
-/** The states have kept their numbers. An old time to live counts from the enqueue, and today's from the arrival. */
+/**
+ * Copies the messages. The state numbers are unchanged. The old absolute `expiresAt` becomes a `ttlMs` that counts from
+ * the arrival.
+ */
 const COPY_MESSAGES = `INSERT INTO millrace_messages (dueAt, ttlMs, whenExpired, returns, token, claimedAt, isAtMostOnce,
   isCancelRequested, ${SAME_COLUMNS})
 SELECT CASE state WHEN 0 THEN iif(deliveryCount = 0, expiresAt, NULL) WHEN 1 THEN arrivedAt WHEN 2 THEN leaseAt END,
@@ -39,7 +43,10 @@ SELECT CASE state WHEN 0 THEN iif(deliveryCount = 0, expiresAt, NULL) WHEN 1 THE
   iif(state = 2, unixepoch() * 1000, NULL), taken, cancelRequested, ${SAME_COLUMNS}
 FROM millrace_old_messages WHERE queue IN (SELECT id FROM millrace_queues) AND id NOT GLOB '@request/*';`
 
-/** After a change of the ageing, the old release gave the messages their new sort keys in several transactions. */
+/**
+ * Selects the ready messages of queues that were in the middle of a re-sort. After a change of `ageing`, the old
+ * release updated the sort keys in several transactions.
+ */
 const HALF_SORTED = `SELECT seq, priority, arrivedAt, ifnull(settings -> 'ageing', 'null') AS ageing
   FROM millrace_old_queues q JOIN millrace_old_messages ON queue = q.id WHERE reranked IS NOT NULL AND state = 0`
 const SET_SORT_KEY = 'UPDATE millrace_messages SET rank = ?, place = ? WHERE seq = ?'
@@ -58,7 +65,10 @@ export function inspectTables(database: SqliteDatabase): FoundQueue[] {
   })
 }
 
-/** `createTables` is the SQL that creates today's tables. */
+/**
+ * Replaces the old tables with the current ones, and copies the data. `createTables` is the SQL that creates the
+ * current tables.
+ */
 export function upgradeTables(database: SqliteDatabase, createTables: string): void {
   checkNames(inspectTables(database))
   setAside(database)
@@ -71,7 +81,10 @@ export function upgradeTables(database: SqliteDatabase, createTables: string): v
   database.exec('DROP TABLE millrace_old_messages; DROP TABLE millrace_old_queues')
 }
 
-/** Without the pragma, a view of the application would follow the renamed table, and break when that is dropped. */
+/**
+ * Renames the old tables. Without `legacy_alter_table`, SQLite would point the application's views at the renamed
+ * tables, and the views would break when those are dropped.
+ */
 function setAside(database: SqliteDatabase): void {
   const [before] = Object.values(prepare(database, 'PRAGMA legacy_alter_table').get() as object)
   try {

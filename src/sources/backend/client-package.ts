@@ -13,7 +13,10 @@ import hasCommonJs from './has-common-js.cjs'
  */
 export const NEEDS_GLOBALS = !hasCommonJs()
 
-/** Returns the handler for a failed `require()` or `import()`. It throws, and says what to install if the package is missing. */
+/**
+ * Returns the error handler for a failed `require()` or `import()`. The handler always throws. If the package is
+ * missing, its error says what to install.
+ */
 function explainMissing(entry: string, name: string): (cause: unknown) => never {
   return (cause) => {
     const { code } = cause as { readonly code?: unknown }

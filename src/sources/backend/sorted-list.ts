@@ -1,10 +1,15 @@
+/**
+ * A sorted in-memory list, for indexes that mostly append at the end and remove from the front. The memory backend
+ * keeps its messages in such lists, and the PostgreSQL backend uses one for the messages that it has loaded.
+ */
+
 /** Negative if `a` comes before `b`. No two items of one list are equal. */
 export type Compare<T> = (a: T, b: T) => number
 
 const CAPACITY = 256
 
 /**
- * A sorted list that is fast at both ends. The memory backend uses it for its indexes of messages.
+ * A sorted list that is fast at both ends.
  *
  * Appending the largest item and removing the first item need no search. Any other change costs a binary search and a
  * short array move, however long the list is, because the items are stored in sorted chunks of limited size.

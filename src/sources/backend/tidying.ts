@@ -17,7 +17,10 @@ const MAX_PAUSE_MS = 86_400_000
 const PAUSE_FACTOR = 1_000
 
 export interface TidiedDriver {
-  /** Deletes some of the outcomes, finished messages and dead letters that are past their retention. Resolves to whether more may be left. */
+  /**
+   * Deletes a batch of the outcomes, history entries and dead letters that are past their retention. Resolves to
+   * whether more may be left.
+   */
   tidy(): Promise<boolean>
   close(): Promise<void>
 }

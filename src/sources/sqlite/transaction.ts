@@ -30,8 +30,8 @@ const MOVE_GATES = `UPDATE millrace_queues SET nextDueAt = 0, gate = json_set(ga
   '$.restsUntil', (gate ->> 'restsUntil') + ?, '$.starts', json(${movedStarts("gate -> 'starts'")}))`
 
 /**
- * The uptime of the host when this process began. Uptime never jumps, and is the same for all processes until the host restarts.
- * Read once, because fake timers may replace `hrtime` later.
+ * The host's uptime when this process started. Uptime serves as a reference for clock jumps, because it never jumps and
+ * is the same for all processes. It is read once, because fake timers may replace `hrtime` later.
  */
 const UPTIME_ORIGIN = Number(process.hrtime.bigint()) / 1e6 - performance.now()
 

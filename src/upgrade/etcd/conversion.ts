@@ -2,7 +2,7 @@
  * Converts one etcd queue from format 1 to the current format. `store.ts` runs a `Conversion` for each old queue. It
  * has these phases:
  *
- *     lock      sets the head's version to 1, and the format digit of `w/meta` to 2. Old and new processes now reject the queue
+ *     lock      sets the head's version to 1, and the digit of `w/meta` to 2, which locks out old and new processes
  *     freeze    sets the digit of each old session record to 2, because an old settlement only compares that record
  *     convert   replaces the values of the messages, a batch of ids per transaction
  *     clean     deletes the old index

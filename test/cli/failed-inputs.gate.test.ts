@@ -42,9 +42,16 @@ it('failed-inputs groups the inputs by error, and pages through them', async () 
   expect(await onRun('failed-inputs', 'typo')).toMatchObject({ code: 1, out: '' })
 })
 
+it('why prints the commands that list and retry the failed inputs', async () => {
+  const { onRun } = await failedImport()
+  const { out } = await onRun('why')
+  expect(out).toContain('some of their inputs have failed: "rows"\n')
+  expect(out).toMatch(/npx millrace failed-inputs .+ imports r rows\n/)
+  expect(out).toMatch(/retry the failed inputs of step "rows": npx millrace retry .+ r --step rows\n.*--no-repeat/)
+})
+
 it('a plain retry says that it leaves the failed inputs alone, and retry --step needs a choice about later steps', async () => {
   const { imports, onRun } = await failedImport()
-  expect((await onRun('why')).out).toContain('retry the failed inputs of step rows')
   expect(await onRun('retry')).toMatchObject({
     code: 0,
     out: expect.stringContaining('failed inputs do not run again'),

@@ -119,7 +119,7 @@ it('offers a retry only where one works, and warns if a step took effect', async
     'why-run',
   ])
   expect(advices[1]).toMatchObject({
-    notes: ['These steps took effect, but their results were not stored: charge'],
+    notes: ['These steps took effect, but their results were not stored: "charge"'],
     remedy: { text: expect.stringContaining('twice') },
   })
   const retries = await Promise.all(

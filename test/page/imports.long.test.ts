@@ -59,7 +59,8 @@ it.each(['Redis', 'PostgreSQL'] as const)(
     const { backend, watched } = await onServer(store)
     const { imports, world } = await importRows(backend)
     const tab = await open(await serve(watched), 'workflows/imports/runs/r')
-    await tab.sees('retry the failed inputs of step rows')
+    await tab.sees('retry the failed inputs of step "rows"')
+    await tab.sees('70 failed inputs for example: ')
     await tab.page.locator('summary', { hasText: '70 failed inputs' }).click()
     const [errors, inputs] = [tab.get('table', 'Errors'), tab.get('table', 'Failed inputs')]
     const showsIndexes = (indexes: number[]) => tab.lists(inputs.getByRole('rowheader'), indexes.map(String))
@@ -83,11 +84,17 @@ it.each(['Redis', 'PostgreSQL'] as const)(
   },
 )
 
-it('says that "Retry run" leaves the failed inputs alone', async () => {
+it('says before and after the confirmation that a retry of the run leaves the failed inputs alone', async () => {
   const { backend, watched } = onSqlite()
   await importRows(backend)
-  const tab = await open(await serve(watched), 'workflows/imports/runs/r')
+  const warning = /failed inputs .* do not run again .*“Retry failed inputs”/
+  const tab = await open(await serve(watched), 'workflows/imports')
+  await tab.press('Retry')
+  await tab.sees(warning, tab.get('dialog'))
+  await tab.page.keyboard.press('Escape')
+  await tab.page.getByRole('link', { name: 'r', exact: true }).last().click()
   await tab.press('Retry run')
+  await tab.sees(warning, tab.get('dialog'))
   await tab.confirm('Retry run')
   await tab.sees('its failed inputs do not run again')
 })

@@ -161,7 +161,18 @@ export type RemedyAction =
   | ValueAction
   /** Requeues the dead letter `id`, which `deadLetter({ to })` has moved from `queue` to the queue `from`. */
   | { readonly verb: 'send-back'; readonly queue: string; readonly id: string; readonly from: string }
-  | { readonly verb: 'retry-run'; readonly workflow: string; readonly id: string; readonly endedAt: number }
+  /** Retries a run that has ended: call `workflow.retry`. */
+  | {
+      readonly verb: 'retry-run'
+      readonly workflow: string
+      readonly id: string
+      readonly endedAt: number
+      /**
+       * A `run.mapSettled` step that has failed inputs, and is followed by other steps. To run those inputs again, pass
+       * this name as the `step` option of `workflow.retry`, together with the `repeat` option.
+       */
+      readonly step?: string
+    }
   /** Retries a failed `run.do` callback now, instead of at `dueAt`. */
   | {
       readonly verb: 'retry-step'

@@ -1,11 +1,9 @@
 /**
- * Cancels a message with extra options: only if it is still in the state that the caller expects (`expect`), or after
- * revoking its claim (`endsClaim`).
- *
- * `StoreDriver.cancelIfUnchanged` uses it, and so do cancels inside a user's own SQLite or PostgreSQL transaction.
+ * Cancels a message, for `StoreDriver`. `cancel` handles the plain case. `cancelAsAsked` can also require that the
+ * message is still in an expected state, and can end its claim immediately.
  */
 import type { Cancel, CancelReply } from '../../contract/driver/driver.ts'
-import { cancel } from './administration.ts'
+import { isRequest } from '../../contract/reserved/names.ts'
 import { followUpOf, promoteFollowUp } from './follow-ups.ts'
 import type { QueueStore } from './queue-store.ts'
 import { hasChanged, retry } from './retrying.ts'
@@ -26,4 +24,28 @@ export function cancelAsAsked(queue: QueueStore, { id, expect, endsClaim }: Canc
   }
   if (endsClaim && message?.state === 'claimed') retry(queue, id)
   return cancel(queue, id)
+}
+
+/**
+ * Cancels a message and its follow-up. A waiting message is cancelled immediately. A claimed message is only flagged,
+ * and its consumer is notified. If the id belongs to an answered request, the stored reply is deleted.
+ */
+export function cancel(queue: QueueStore, id: string): CancelReply {
+  promoteFollowUp(queue, id)
+  const message = queue.find(id)
+  if (!message) return 'unknown'
+
+  if (message.ending && isRequest(id)) queue.forget(message)
+  if (message.ending) return 'finished'
+
+  const followUp = followUpOf(queue, id)
+  if (followUp) queue.drop(followUp, 'cancelled')
+  if (message.state === 'claimed') {
+    queue.updateClaim(message, { isCancelRequested: true })
+    queue.changes.cancelled.push(id)
+    return 'cancelling'
+  }
+
+  queue.end(message, 'cancelled', 'cancelled')
+  return 'cancelled'
 }

@@ -6,8 +6,8 @@
  * index would slow down every message for the sake of a rare request.
  */
 import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.ts'
-import { startOf } from './administration.ts'
 import { promoteFollowUp } from './follow-ups.ts'
+import { startOf } from './listings.ts'
 import { type Message, NEVER } from './message.ts'
 import { type Listed, positionIn } from './order.ts'
 import { isDelayedByOutage } from './outages.ts'

@@ -3,7 +3,7 @@
  * query. The shared implementation in `sources/lifecycle` would load every row that it searches into the process.
  */
 import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.ts'
-import { startOf } from '../lifecycle/administration.ts'
+import { startOf } from '../lifecycle/listings.ts'
 import type { Database } from './connection/database.ts'
 import { fromText, toText } from './working-set/rows.ts'
 

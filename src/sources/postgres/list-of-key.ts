@@ -4,7 +4,8 @@
  * older schema without the index of delayed messages.
  */
 import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.ts'
-import { cutPage, startOf, storedMessage } from '../lifecycle/administration.ts'
+import { cutPage, startOf } from '../lifecycle/listings.ts'
+import { storedMessage } from '../lifecycle/message-views.ts'
 import type { QueueStore } from '../lifecycle/queue-store.ts'
 import type { Database } from './connection/database.ts'
 import { IS_DELAYED_WITH_KEY } from './sql/tables.ts'

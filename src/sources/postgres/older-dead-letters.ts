@@ -5,8 +5,8 @@
  * A plain SQL query finds the ids, so this listing needs no migration of the schema.
  */
 import type { DeadPage, Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
-import { pageOfDeadLetters } from '../lifecycle/administration.ts'
 import { cursorNumberOf } from '../lifecycle/history.ts'
+import { pageOfDeadLetters } from '../lifecycle/listings.ts'
 import type { QueueStore } from '../lifecycle/queue-store.ts'
 import type { Database } from './connection/database.ts'
 import type { ExactSet } from './working-set/exact-set.ts'

@@ -13,7 +13,7 @@ import {
   type RetryState,
   type SeenRetry,
 } from '../../contract/driver/waiting-retries.ts'
-import { startOf } from '../lifecycle/administration.ts'
+import { startOf } from '../lifecycle/listings.ts'
 import type { QueueStore } from '../lifecycle/queue-store.ts'
 import { findRetry, pageOfRetries } from '../lifecycle/retries.ts'
 import type { Database } from './connection/database.ts'

@@ -12,7 +12,8 @@ import { UnsettledError } from '../../contract/errors/errors.ts'
 import { waitAtMost } from '../../contract/runtime/clock.ts'
 import { cancelled, onAbort } from '../async/signals.ts'
 import { hasReturnedOften } from '../claim/repeats.ts'
-import { type AnyDelivery, type Deliveries, deliveriesOf } from '../delivery/delivery.ts'
+import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
+import { deliveriesOf } from '../delivery/stream-values.ts'
 
 /** Names the deliveries at which a reader has failed. */
 type Blame = (deliveries: Deliveries, error: unknown) => void

@@ -4,7 +4,7 @@
  * and hands them to Node one by one.
  */
 import { type Reader, type Result, stopAndRelease } from '../async/reader.ts'
-import { deliveriesOf } from '../delivery/delivery.ts'
+import { deliveriesOf } from '../delivery/stream-values.ts'
 import { MAX_UNSETTLED } from '../source/loop-credit.ts'
 
 export class StreamRequests<T> implements Reader<T> {

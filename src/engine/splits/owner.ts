@@ -12,7 +12,7 @@
  * another length, only an identical hash counts.
  */
 import type { AnyDelivery } from '../delivery/delivery.ts'
-import type { SplitCode } from '../source/scope.ts'
+import type { SplitCode } from '../source/scope-state.ts'
 import type { StoredSplit } from '../store/stored-cursor.ts'
 
 export type Owner = Pick<StoredSplit, 'name' | 'among' | 'at'>

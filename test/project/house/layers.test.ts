@@ -39,7 +39,7 @@ const UPWARDS = [
   'source/border.ts → border/rxjs/box.ts',
   'source/border.ts → border/rxjs/pushed-reader.ts',
   'source/demand.ts → lanes/shares/shared-lanes.ts',
-  'source/scope.ts → lanes/shares/shared-lanes.ts',
+  'source/scope-options.ts → lanes/shares/shared-lanes.ts',
 ]
 
 it('each import of the source is one that the architecture allows', () => {

@@ -9,7 +9,7 @@
 import { isObservable, Subscriber, Subscription } from 'rxjs'
 import { Channel } from '../../async/channel.ts'
 import type { Reader, Result } from '../../async/reader.ts'
-import { deliveriesOf, refuseOtherCopy } from '../../delivery/delivery.ts'
+import { deliveriesOf, refuseOtherCopy } from '../../delivery/stream-values.ts'
 import type { Outlet } from '../../source/border.ts'
 import { releaseNewestFirst } from '../../source/inbox.ts'
 import type { Scope } from '../../source/scope.ts'

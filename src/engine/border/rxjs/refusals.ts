@@ -3,7 +3,8 @@
  * closed. `BaseFlow` ends each subscription to such a flow through this class.
  */
 import type { Clock } from '../../../contract/runtime/clock.ts'
-import type { Scope, ScopeOptions } from '../../source/scope.ts'
+import type { Scope } from '../../source/scope.ts'
+import type { ScopeOptions } from '../../source/scope-options.ts'
 import { chainOf, type Link } from './links.ts'
 
 /** How often one chain may subscribe to a closed flow. */

@@ -7,7 +7,8 @@
  */
 import type { Reader } from '../../async/reader.ts'
 import { onAbort } from '../../async/signals.ts'
-import type { Scope, ScopeOptions } from '../../source/scope.ts'
+import type { Scope } from '../../source/scope.ts'
+import type { ScopeOptions } from '../../source/scope-options.ts'
 import { Ambient } from './ambient.ts'
 
 interface Leaving {

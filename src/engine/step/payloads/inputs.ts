@@ -13,8 +13,9 @@
 
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import { PartClaim } from '../../claim/part-claim.ts'
-import { type AnyDelivery, type Deliveries, mapDeliveries } from '../../delivery/delivery.ts'
+import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 import { cursorKeepsParts, wouldRepeatParts } from '../../delivery/lost-work.ts'
+import { mapDeliveries } from '../../delivery/stream-values.ts'
 import type { Repeat } from '../../recovery/failed-call.ts'
 import type { Step } from '../step.ts'
 import { hasFields } from './fields.ts'

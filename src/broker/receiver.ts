@@ -49,7 +49,7 @@ export class Receiver {
   readonly #ofAdapter: Set<AbortSignal>
   readonly #consumers = new Set<AbortSignal>()
   /** For each consumer, a long poll that is still running although its claim request has already returned. */
-  readonly #overtaken = new Map<AbortSignal, Promise<void>>()
+  readonly #backgroundPolls = new Map<AbortSignal, Promise<void>>()
   readonly #whenReleased = async (): Promise<void> => this.orderedStop?.whenReleased()
   readonly #onTimeout = (reason: string): void =>
     this.warn(
@@ -85,7 +85,7 @@ export class Receiver {
     const due = shelf.take(max)
     if (due.length > 0) return { arrivals: due, areFromShelf: true }
     const { obstacle } = shelf
-    const pause = obstacle === undefined ? this.#overtaken.get(signal) : this.#pause(obstacle)
+    const pause = obstacle === undefined ? this.#backgroundPolls.get(signal) : this.#pause(obstacle)
     if (pause === undefined && !this.#isIdle) return this.#behindShelf(await this.#ask(request, max, 0), request)
     request.onWait?.()
     // If a shelved message becomes due during the wait, return nothing, and let the next claim take it. The concurrency
@@ -99,9 +99,9 @@ export class Receiver {
    */
   async leave(consumer: AbortSignal): Promise<void> {
     if (!this.#consumers.delete(consumer)) return
-    const overtaken = this.#overtaken.get(consumer)
+    const backgroundPoll = this.#backgroundPolls.get(consumer)
     // Wait for a running poll first. It would receive the released messages again, which costs each of them a delivery.
-    if (overtaken !== undefined) await waitAtMost(this.clock, 1.5 * WAIT_MS, overtaken)
+    if (backgroundPoll !== undefined) await waitAtMost(this.clock, 1.5 * WAIT_MS, backgroundPoll)
     if (this.#consumers.size > 0) this.stop?.passTurn()
     else await waitAtMost(this.clock, 2 * WAIT_MS, Promise.all([this.stop?.finish(), this.shelf.releaseAll()]))
     if (this.#ofAdapter.delete(consumer) && this.#ofAdapter.size === 0) await this.broker.close?.()
@@ -131,9 +131,9 @@ export class Receiver {
     // Ignore an error of the background poll, because the next `receive()` will meet the same error.
     const shelving = asking.then(shelve, () => {})
     const ending = waitAtMost(this.clock, request.leaseMs, shelving)
-    this.#overtaken.set(
+    this.#backgroundPolls.set(
       request.signal,
-      ending.then(() => void this.#overtaken.delete(request.signal)),
+      ending.then(() => void this.#backgroundPolls.delete(request.signal)),
     )
     return undefined
   }

@@ -68,8 +68,8 @@ const TICK_MS = 500
  * Matches the errors that SQS attributes to the client, but that are transient: a later call can succeed, for example
  * with refreshed credentials or a corrected clock.
  */
-const PASSING = /Throttl|OverLimit|Expired|RequestTime/
-const PASSING_SIGNATURE = /Signature (expired|not yet current)/
+const TEMPORARY = /Throttl|OverLimit|Expired|RequestTime/
+const TEMPORARY_SIGNATURE = /Signature (expired|not yet current)/
 
 export function checkClient(client: SqsClient): void {
   const calls = ['receiveMessage', 'deleteMessageBatch', 'changeMessageVisibilityBatch']
@@ -87,7 +87,7 @@ function isRefused(error: Error & { $fault?: string; $metadata?: { httpStatusCod
   // Also check the HTTP status, because the SDK sets `$fault` to `'client'` for any error that it does not know, even a
   // 503.
   const isOurs = error.$fault === 'client' && (error.$metadata?.httpStatusCode ?? 400) <= 404
-  return isOurs && !PASSING.test(error.name) && !PASSING_SIGNATURE.test(error.message)
+  return isOurs && !TEMPORARY.test(error.name) && !TEMPORARY_SIGNATURE.test(error.message)
 }
 
 export function judged(error: Error): Error {

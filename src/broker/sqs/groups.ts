@@ -11,14 +11,14 @@ import type { Broker } from '../broker.ts'
 import type { Intake, Message } from '../pull/intake.ts'
 import { Group } from './group.ts'
 import type { Redrive } from './redrive.ts'
-import { Setbacks } from './setbacks.ts'
+import { FailurePredictor } from './setbacks.ts'
 
 export type Verbs = Pick<Broker<string>, 'ack' | 'release' | 'extend'>
 
 export class Groups implements Verbs {
   readonly verbs: Verbs
   readonly redrive: Redrive
-  readonly setbacks = new Setbacks()
+  readonly failurePredictor = new FailurePredictor()
   /**
    * The groups that have followers, by their head's receipt handle. A group is kept after a failed call, because the
    * engine retries that call.
@@ -43,7 +43,7 @@ export class Groups implements Verbs {
     }
     for (const group of groups.values()) {
       this.#track(group)
-      this.setbacks.onReceived(group.head, intake.leaseMs)
+      this.failurePredictor.onReceived(group.head, intake.leaseMs)
     }
     return [...groups.values()].map(({ head }) => head)
   }
@@ -56,19 +56,19 @@ export class Groups implements Verbs {
   readonly ack = (receipt: string): unknown => {
     const group = this.#byHead.get(receipt)
     const answer = this.verbs.ack(receipt)
-    this.setbacks.onAcked(receipt)
+    this.failurePredictor.onAcked(receipt)
     if (group) void this.#advanceAfter(answer, group)
     return answer
   }
 
   readonly extend = (receipt: string, leaseMs: number): unknown => {
-    this.setbacks.onHidden(receipt, leaseMs)
+    this.failurePredictor.onHidden(receipt, leaseMs)
     return this.#byHead.get(receipt)?.extend(leaseMs) ?? this.verbs.extend(receipt, leaseMs)
   }
 
   readonly release = (receipt: string, delayMs: number): unknown => {
     const group = this.#byHead.get(receipt)
-    this.setbacks.onReleased(receipt, delayMs)
+    this.failurePredictor.onReleased(receipt, delayMs)
     return group ? this.#releaseHead(group, delayMs) : this.verbs.release(receipt, delayMs)
   }
 

@@ -12,7 +12,7 @@ import type { Message } from '../pull/intake.ts'
 /** If a failed message has not returned this long after its delay, another worker has probably received it. */
 const OVERDUE_MS = 2_000
 
-export class Setbacks {
+export class FailurePredictor {
   /** True if a message has been released, and none has been acked since. */
   #isFailing = false
   /**

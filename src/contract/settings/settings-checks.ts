@@ -29,7 +29,7 @@ export function hasKeyAgeing(settings: OrderSettings): boolean {
  * Returns the advice for a queue that is too long to change a setting that reorders its messages. The option must first
  * be removed from the constructor, because while it is there, the workers reject too, and cannot drain the queue.
  */
-export function drainFirst(setting: string): string {
+export function adviceToDrainFirst(setting: string): string {
   return (
     `If new Queue() has the option ${setting}, remove it. Let the workers drain the queue, ` +
     `and then call configure({ ${setting} }). Or use a new queue`
@@ -78,7 +78,7 @@ interface NamedBackend {
  * Rejects `retention.maxDead: 0` together with a history. Each dead letter would be deleted without a trace, so `get`
  * could find an earlier message with the same id in the history, and report the job as done.
  */
-export function checkTraceOfDeaths({ retention, history }: KeptSettings): void {
+export function checkMaxDeadWithHistory({ retention, history }: KeptSettings): void {
   if (history && retention?.maxDead === 0)
     throw new InvalidOptionError('retention.maxDead', 0, 'at least 1 in a queue with a history')
 }
@@ -96,7 +96,7 @@ export function checkSupport(
   if (settings.limits?.maxClaimed) requireFeature(backend, 'claimLimits', 'limits.maxClaimed')
   if (settings.perKey?.maxLength) requireFeature(backend, 'keyLengths', 'perKey.maxLength')
   if (settings.history) requireFeature(backend, 'history')
-  checkTraceOfDeaths(settings)
+  checkMaxDeadWithHistory(settings)
   if (hasStorageLimits(settings))
     requireFeature(backend, 'storageLimits', 'retention.deadMs, retention.maxDead or history.maxBytes')
   if (hasKeyAgeing(settings) && !backend.features.keyAgeing) {

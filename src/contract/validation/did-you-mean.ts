@@ -7,7 +7,7 @@
  * Related option names. Each row has Millrace's names for one concept, other libraries' names for it, and advice on
  * where the option belongs. The advice is shown if the options object accepts none of Millrace's names.
  */
-const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] = [
+const RELATED_OPTIONS: readonly (readonly [ours: string, theirs: string, place: string])[] = [
   [
     'maxDeliveries attempts times',
     'maxAttempts retries maxRetries retryLimit',
@@ -44,7 +44,8 @@ const KIN: readonly (readonly [ours: string, theirs: string, place: string])[] =
 /** Returns the advice that follows "there is no option …" in the error. `known` lists the valid option names. */
 export function hintFor(name: string, known: readonly string[]): string {
   const isSpeltSo = (other: string): boolean => stemOf(other) === stemOf(name)
-  const [ours = '', , place] = KIN.find(([ours, theirs]) => `${ours} ${theirs}`.split(' ').some(isSpeltSo)) ?? []
+  const [ours = '', , place] =
+    RELATED_OPTIONS.find(([ours, theirs]) => `${ours} ${theirs}`.split(' ').some(isSpeltSo)) ?? []
   const meant = known.find(isSpeltSo) ?? known.find((each) => ours.split(' ').includes(each))
   if (meant) return `Did you mean ${meant}${meant.endsWith('Ms') ? ', in milliseconds' : ''}?`
   const options = known.length > 0 ? `The options are ${known.join(', ')}` : 'It takes none'

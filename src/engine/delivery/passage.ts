@@ -7,7 +7,7 @@
 import { neverPrint } from '../../contract/text/printing.ts'
 import type { Quota } from '../step/rates/rate-charges.ts'
 import type { Step } from '../step/step.ts'
-import type { Run } from '../step/time-limit.ts'
+import type { CallAbortState } from '../step/time-limit.ts'
 import type { Deliveries } from './delivery.ts'
 import type { Policies } from './failure/policies.ts'
 
@@ -48,7 +48,7 @@ export class Passage {
    * The abort state of the current call, if its step has a `timeoutMs`. A timeout aborts the call while the claim is
    * still held.
    */
-  readonly run?: Run | undefined
+  readonly run?: CallAbortState | undefined
   /**
    * Set if the function of a `filter` or a `mapPayload` has thrown. The delivery travels on to collect all failure
    * policies, and then fails.
@@ -61,7 +61,7 @@ export class Passage {
 
   constructor(
     policies: Policies,
-    run?: Run,
+    run?: CallAbortState,
     failure?: { readonly error: unknown },
     charges?: readonly RateCharge[],
     checkpoint?: { readonly cursor: unknown },

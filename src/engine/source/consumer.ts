@@ -119,9 +119,9 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const inbox = new Inbox(context, queue, this.#renewals, this.#quarantine, this.#readers)
     this.#calls = new ClaimCalls(context, inbox, claimant, waiter, meter && new SourceMeter(meter, context))
     this.#until = new Until(context, this.#calls, downstream, () => void this.stop({ isEnd: true }))
-    const freeLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
+    const unorderedLanes = throttles.every(({ allowsSecondClaim }) => allowsSecondClaim) ? lanes : 1
     const skipList = new SkipList(context, FullKeys.among(throttles), claimant)
-    this.#loop = new ClaimLoop(context, this.#calls, this.#until, skipList, freeLanes, {
+    this.#loop = new ClaimLoop(context, this.#calls, this.#until, skipList, unorderedLanes, {
       onBroken: (error) => this.#onBroken(error),
       onEnded: () => this.#stopping?.onProgress(),
     })

@@ -47,7 +47,7 @@ export class SourceMeter {
     else if (this.#reachesMaxClaimed(claims.length)) meter.limits = ['maxClaimed']
   }
 
-  onClaimEnded(): void {
+  onRequestEnded(): void {
     this.#claims -= 1
     this.#update()
   }

@@ -117,17 +117,24 @@ export function warnOfCut(tails: Iterable<Tail | undefined>, why: 'grace' | 'sou
   holder?.onCut(why)
 }
 
-/** How often `letRest` checks the operators. It must poll, because an RxJS operator does not signal that it is idle. */
-const REST_POLL_MS = 10
+/**
+ * How often `waitForIdleTails` checks the operators. It must poll, because an RxJS operator does not signal that it is
+ * idle.
+ */
+const IDLE_POLL_MS = 10
 
 /**
  * Waits until the tails have emitted the results that they can emit without a completion. Returns early at `deadline`,
  * or when `killSignal` aborts.
  */
-export async function letRest(tails: ReadonlySet<Tail>, deadline: number, killSignal?: AbortSignal): Promise<void> {
+export async function waitForIdleTails(
+  tails: ReadonlySet<Tail>,
+  deadline: number,
+  killSignal?: AbortSignal,
+): Promise<void> {
   for (;;) {
     const clock = [...tails].find((tail) => tail.origin && tail.isBusy())?.origin?.queue.clock
     if (!clock || killSignal?.aborted || clock.now() >= deadline) return
-    await sleep(clock, Math.min(REST_POLL_MS, deadline - clock.now()))
+    await sleep(clock, Math.min(IDLE_POLL_MS, deadline - clock.now()))
   }
 }

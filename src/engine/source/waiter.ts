@@ -33,7 +33,7 @@ export class Waiter {
   }
 
   /** Call it when a claim request ends. If the request did not read the store, the wake-up hint counts as unused. */
-  onClaimEnded(hasRead: boolean): void {
+  onRequestEnded(hasRead: boolean): void {
     this.#hasUnusedHint = !hasRead
   }
 

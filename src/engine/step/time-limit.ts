@@ -22,7 +22,7 @@ const UNREF = { unref: true }
 /**
  * The abort state of one delivery during one call. Its signal aborts at the timeout, or when the claim's signal aborts.
  */
-export class Run {
+export class CallAbortState {
   readonly held: HeldClaim
   readonly limit: TimeLimit
   #reason: unknown
@@ -71,7 +71,7 @@ export class TimeLimit {
   isGraceOver = false
   /** Rejects each promise of `bound`. */
   readonly #rejections: ((error: unknown) => void)[] = []
-  readonly #runs: Run[] = []
+  readonly #runs: CallAbortState[] = []
   readonly #held: HeldClaim
   /**
    * The leases to keep renewing during the call. A signal keeps this object alive until the ack, so it must not hold
@@ -104,7 +104,7 @@ export class TimeLimit {
 
   /** Gives a delivery the signal of this run, which also aborts when the signal of the claim does. */
   apply(delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> {
-    const run = new Run(delivery.held, this)
+    const run = new CallAbortState(delivery.held, this)
     this.#runs.push(run)
     delivery.held.loseIfOverdue()
     return delivery.with(delivery.payload, { run })

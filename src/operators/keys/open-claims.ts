@@ -6,7 +6,7 @@
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
 
-export class OpenClaims implements ClaimThrottle {
+export class PendingClaimRequests implements ClaimThrottle {
   readonly #answers = new Map<Claimant, PromiseWithResolvers<void>>()
 
   admit(_claimant: Claimant, wanted: number): number {

@@ -17,7 +17,7 @@ import { Age } from './age.ts'
  * How long lanes wait for a source whose claim request is in flight. A store that hangs must not block the other
  * sources.
  */
-const MAX_ABSENCE_MS = 250
+const MAX_LANE_WAIT_MS = 250
 
 export interface Share {
   readonly weight: number
@@ -41,8 +41,8 @@ const GUESS_CREDIT_MS = 2_000
 
 /** The round-robin state shared by all inputs with the same priority. */
 export interface Level {
-  /** The `turn` value of the input that was served last. */
-  turn: number
+  /** The `weightedCount` value of the input that was served last. */
+  weightedCount: number
 }
 
 export class MergeInput implements ClaimThrottle {
@@ -57,12 +57,13 @@ export class MergeInput implements ClaimThrottle {
   hasEnded = false
   isUnlimited = false
   /**
-   * The input's virtual time in weighted round-robin. Each message adds `1 / weight`. Among inputs of one priority, the
+   * The input's position in weighted round-robin. Each message adds `1 / weight`. Among inputs of one priority, the
    * lowest value goes next.
    */
-  turn: number
+  weightedCount: number
   /**
-   * Breaks ties between inputs with the same `turn`. The input with the lower ticket has waited longer, and goes first.
+   * Breaks ties between inputs with the same `weightedCount`. The input with the lower ticket has waited longer,
+   * and goes first.
    */
   ticket = 0
   /**
@@ -81,9 +82,9 @@ export class MergeInput implements ClaimThrottle {
   readonly #arrived = new Set<HeldClaim>()
   /**
    * The claim loops for which lanes wait while their claim request is in flight. Each has a timer that ends the wait
-   * after `MAX_ABSENCE_MS`.
+   * after `MAX_LANE_WAIT_MS`.
    */
-  readonly #absent = new Map<Claimant, Timer>()
+  readonly #waitTimers = new Map<Claimant, Timer>()
   /** When each claim loop sent its last claim request. */
   readonly #claimedAt = new WeakMap<Claimant, number>()
   /**
@@ -105,7 +106,7 @@ export class MergeInput implements ClaimThrottle {
     this.share = share
     this.level = level
     this.onChange = onChange
-    this.turn = 1 / share.weight
+    this.weightedCount = 1 / share.weight
     this.reader = read(this) as Reader<DeliveryHandle<unknown>>
   }
 
@@ -147,8 +148,8 @@ export class MergeInput implements ClaimThrottle {
     const given = this.#loops.get(loop) ?? 0
     const taken = Math.min(lanes, loop.demand - given)
     this.#loops.set(loop, given + taken)
-    this.#advanceTurn(taken)
-    this.level.turn = this.turn - 1 / this.share.weight
+    this.#addToWeightedCount(taken)
+    this.level.weightedCount = this.weightedCount - 1 / this.share.weight
     return taken
   }
 
@@ -158,11 +159,12 @@ export class MergeInput implements ClaimThrottle {
     // when it was claimed.
     const { nextClaim } = loop
     if (nextClaim && wanted > 0 && this.#granted.has(nextClaim.parent ?? nextClaim)) return 1
-    this.#endAbsence(loop)
+    this.#stopWaitTimer(loop)
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {
-      // Catch up with the other inputs' `turn`, so that an input cannot save up credit while it has no messages.
-      this.turn = Math.max(this.turn, this.level.turn)
+      // Catch up with the other inputs' `weightedCount`, so that an input cannot save up credit while it has no
+      // messages.
+      this.weightedCount = Math.max(this.weightedCount, this.level.weightedCount)
       this.age.onReady(loop.clock.now())
       this.#loops.set(loop, 0)
       this.onChange(this)
@@ -173,21 +175,21 @@ export class MergeInput implements ClaimThrottle {
   onClaim(requested: number, loop: Claimant): void {
     this.#takeBack(loop)
     this.#requested += requested
-    this.#advanceTurn(requested)
+    this.#addToWeightedCount(requested)
     if (this.share.keepsTurns && !this.isUnlimited) this.#beginAbsence(loop)
   }
 
   onAnswer(requested: number, granted: readonly HeldClaim[], loop: Claimant): void {
     const tookMs = loop.clock.now() - (this.#claimedAt.get(loop) ?? Number.NEGATIVE_INFINITY)
-    const isQuick = tookMs < MAX_ABSENCE_MS
+    const isQuick = tookMs < MAX_LANE_WAIT_MS
     const hasBacklog = granted.length > 0 && granted.length === requested
-    if (this.#absent.has(loop) && this.#lastAnswers.get(loop) !== 'backlog')
+    if (this.#waitTimers.has(loop) && this.#lastAnswers.get(loop) !== 'backlog')
       this.#guessesPaidAt = Math.max(this.#guessesPaidAt, loop.clock.now()) + tookMs / GUESS_SHARE
     if (requested > 0) this.#lastAnswers.set(loop, isQuick ? (hasBacklog ? 'backlog' : 'short') : 'slow')
-    if (!(isQuick && hasBacklog) && this.#absent.has(loop)) this.#takeBack(loop)
+    if (!(isQuick && hasBacklog) && this.#waitTimers.has(loop)) this.#takeBack(loop)
     this.age.onAnswer(requested, granted, loop.clock.now())
     this.#requested -= requested
-    this.#advanceTurn(granted.length - requested)
+    this.#addToWeightedCount(granted.length - requested)
     for (const held of granted) {
       this.#granted.add(held)
       void held.whenOver().then(() => {
@@ -204,7 +206,7 @@ export class MergeInput implements ClaimThrottle {
    * run alone.
    */
   onExhausted(): void {
-    for (const loop of this.#absent.keys()) if (loop.supply !== 'open') this.#takeBack(loop)
+    for (const loop of this.#waitTimers.keys()) if (loop.supply !== 'open') this.#takeBack(loop)
   }
 
   onArrived(held: HeldClaim): void {
@@ -217,14 +219,14 @@ export class MergeInput implements ClaimThrottle {
     const last = this.#lastAnswers.get(loop)
     const mayGuess = this.share.isUrgent && this.#guessesPaidAt - loop.clock.now() < GUESS_CREDIT_MS
     if (last === 'slow' || (last !== 'backlog' && !mayGuess)) return
-    const timer = loop.clock.after(MAX_ABSENCE_MS, () => this.#takeBack(loop))
-    this.#absent.set(loop, timer)
+    const timer = loop.clock.after(MAX_LANE_WAIT_MS, () => this.#takeBack(loop))
+    this.#waitTimers.set(loop, timer)
     this.#loops.set(loop, 0)
   }
 
-  #endAbsence(loop: Claimant): void {
-    this.#absent.get(loop)?.stop()
-    this.#absent.delete(loop)
+  #stopWaitTimer(loop: Claimant): void {
+    this.#waitTimers.get(loop)?.stop()
+    this.#waitTimers.delete(loop)
   }
 
   /**
@@ -232,15 +234,15 @@ export class MergeInput implements ClaimThrottle {
    * has been absent too long.
    */
   #takeBack(loop: Claimant): void {
-    this.#endAbsence(loop)
+    this.#stopWaitTimer(loop)
     const given = this.#loops.get(loop)
     this.#loops.delete(loop)
     if (!given) return
-    this.#advanceTurn(-given)
+    this.#addToWeightedCount(-given)
     this.onChange(this)
   }
 
-  #advanceTurn(messages: number): void {
-    this.turn += messages / this.share.weight
+  #addToWeightedCount(messages: number): void {
+    this.weightedCount += messages / this.share.weight
   }
 }

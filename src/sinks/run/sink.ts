@@ -85,7 +85,7 @@ export async function sink<T>(
     hasLoop: each !== undefined,
   })
   const scope = each ? whole.looping() : whole
-  if (scope.wasStopped) return resultOf(scope, isScript(flow, ofScope))
+  if (scope.wasStopped) return resultOf(scope, mustRunToCompletion(flow, ofScope))
 
   const { reader, subscribeInputs } = scope.open((inner) => flow.read(inner))
   // In virtual time, let reports become rare while the flow is idle, unless the user has asked for them. Otherwise a
@@ -125,7 +125,7 @@ export async function sink<T>(
     disposals = disposalsBehind(error)
     // If a source's own signal has aborted, that is a normal shutdown, as with the sink's signal. Any other error is
     // rethrown.
-    takeForStop(error, scope)
+    rethrowUnlessShutdown(error, scope)
   } finally {
     await reader.return()
     left.resolve()
@@ -157,7 +157,7 @@ async function awaitOperators(
   else for (const tail of tails) if (!(await tail.awaitUntil(graceEndsAt))) break
 }
 
-function isScript(flow: object, { untilEmpty }: SinkKind<never>): boolean {
+function mustRunToCompletion(flow: object, { untilEmpty }: SinkKind<never>): boolean {
   return untilEmpty ?? hasGoal(flow)
 }
 
@@ -165,7 +165,7 @@ function isScript(flow: object, { untilEmpty }: SinkKind<never>): boolean {
  * Treats the `CancelledError` of an aborted source as a normal shutdown. Rethrows any other error, including the
  * `'unfinished'` error of a sink that is nested in this one.
  */
-function takeForStop(error: unknown, scope: Scope): void {
+function rethrowUnlessShutdown(error: unknown, scope: Scope): void {
   if (!(error instanceof CancelledError) || error.phase === 'unfinished') throw error
   if (!(error instanceof CutError)) scope.onAborted()
 }

@@ -23,7 +23,7 @@ const PROBLEMS: readonly (readonly [code: string, number: number, problem: strin
 ]
 
 /** The result codes of permanent errors. A retry fails the same way until someone repairs the file or the program. */
-const LASTING: readonly (readonly [code: string, number: number])[] = [
+const PERMANENT: readonly (readonly [code: string, number: number])[] = [
   ['SQLITE_ERROR', 1],
   ['SQLITE_PERM', 3],
   ['SQLITE_CORRUPT', 11],
@@ -109,7 +109,7 @@ function isLasting(error: unknown): boolean {
   // A `SyntaxError` means that a row has corrupt JSON. "is not open" means that the user has closed the shared
   // database.
   if (error instanceof SyntaxError || textOf(error).endsWith('is not open')) return true
-  return LASTING.some(([name, number]) => hasCode(error, name, number))
+  return PERMANENT.some(([name, number]) => hasCode(error, name, number))
 }
 
 /** Whether the shared connection is busy because the user is iterating over the rows of a query. */

@@ -27,7 +27,7 @@ export async function waitInLane(
   for (const { held } of unseen) held.beginWait(() => true)
   await wait((until) => {
     for (const { held, root, renewals } of waiting) if (held.isHeld && isLogged) renewals.onLaneWait(root, until())
-    tellStop(waiting, until, keepsOrder)
+    registerWait(waiting, until, keepsOrder)
   })
   forgetWait(waiting)
   for (const { held } of unseen) held.endWait()
@@ -37,7 +37,7 @@ export async function waitInLane(
  * Registers a wait, so that a shutdown can release the deliveries if the wait would outlast `drainMs`. Operators use it
  * for their buffers too. Call `forgetWait` when the deliveries continue or end.
  */
-export function tellStop(deliveries: Deliveries, until: () => number, keepsOrder = false): void {
+export function registerWait(deliveries: Deliveries, until: () => number, keepsOrder = false): void {
   for (const delivery of deliveries) {
     const { held, root } = delivery
     const giveUp = (): unknown => tryCut(delivery, undefined, keepsOrder) || held.release()

@@ -40,7 +40,8 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
     // dead letters.
     const states = state ? [state] : all.toSorted((one, other) => counts[one] - counts[other])
     const messages: Message[] = []
-    const fits = (stored: Stored) => hasFailedSo(stored, query) && (!text || mentions(stored, text, view.hidePayloads))
+    const fits = (stored: Stored) =>
+      matchesErrorAndOrigin(stored, query) && (!text || mentions(stored, text, view.hidePayloads))
     const take = (found: readonly Stored[]) => messages.push(...found.map((stored) => showListed(stored, view)))
     const exact = (await scan.find(text)).filter((stored) => states.includes(stored.state) && fits(stored))
     if (!given) take(exact)
@@ -67,7 +68,7 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
  * Whether a message has the error of the query. With `origin` or `originId`, the message must also be a routed dead
  * letter from that queue, or with that original id.
  */
-function hasFailedSo(stored: Stored, { error, origin, originId }: SearchQuery): boolean {
+function matchesErrorAndOrigin(stored: Stored, { error, origin, originId }: SearchQuery): boolean {
   if ((origin ?? originId) === undefined) return fitsError(lastErrorOf(stored), { error })
   const found = originOf(stored.headers)
   if (!found) return false

@@ -10,7 +10,7 @@ const NO_SPACE = /database space exceeded/
 const LEASE_GONE = /requested lease not found/
 const NO_ACCESS = /(?:etcdserver|auth): (?:authentication failed|permission denied|user name is empty)/
 const BAD_REQUEST = /request is too large|message larger than max|too many operations|duplicate key|too large lease TTL/
-const LASTING = [NO_SPACE, LEASE_GONE, NO_ACCESS, BAD_REQUEST]
+const PERMANENT = [NO_SPACE, LEASE_GONE, NO_ACCESS, BAD_REQUEST]
 
 /**
  * Errors that a new login may fix: the token has expired, predates a change to a user or role, or is missing because
@@ -37,7 +37,7 @@ export function asBackendError(error: unknown, server: string): MillraceError {
 }
 
 export function isLasting(error: unknown): boolean {
-  return LASTING.some((text) => text.test(textOf(error)))
+  return PERMANENT.some((text) => text.test(textOf(error)))
 }
 
 /** Whether the server has used up its storage quota. */

@@ -15,7 +15,7 @@ import {
   TokenExpiredError,
   UnsupportedError,
 } from '../../../contract/errors/errors.ts'
-import { drainFirst, keyWithoutKeyQueue } from '../../../contract/settings/settings-checks.ts'
+import { adviceToDrainFirst, keyWithoutKeyQueue } from '../../../contract/settings/settings-checks.ts'
 import { oldFormatError } from '../../backend/old-format.ts'
 import { asBackendError } from '../errors.ts'
 import { KEY_AGEING_VERSION, OLD_VERSION, VERSION } from '../keys.ts'
@@ -64,7 +64,11 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
     case 'order': {
       const why = `${number('count')} messages or keys are waiting, because the redis backend can reorder at most ${number('max')}`
       const setting = text('setting')
-      return new UnsupportedError('redis', setting, `${setting} cannot change while ${why}. ${drainFirst(setting)}`)
+      return new UnsupportedError(
+        'redis',
+        setting,
+        `${setting} cannot change while ${why}. ${adviceToDrainFirst(setting)}`,
+      )
     }
     case 'key':
       return keyWithoutKeyQueue(text('key'))

@@ -94,7 +94,11 @@ export class Shelf {
   take(max: number): Arrival[] {
     if (!this.#mayHaveReady) return []
     const entries: Entry[] = []
-    for (const entry of this.#due) if (!this.cooldowns.holds(entry.arrival.key) && entries.push(entry) === max) break
+    for (const entry of this.#due) {
+      if (this.cooldowns.holds(entry.arrival.key)) continue
+      entries.push(entry)
+      if (entries.length === max) break
+    }
     this.#mayHaveReady = entries.length === max
     return entries.map((entry) => this.#remove(entry))
   }

@@ -128,8 +128,12 @@ export class Subscription {
 
   async close(): Promise<void> {
     this.#pause.stop()
+    this.#returnArrived()
     // Loop, because a push or a fetch may bring another message while the previous ones are being requeued.
-    for (this.#returnArrived(); this.#returns?.sending !== undefined; this.#returnArrived()) await this.#returns.sending
+    while (this.#returns?.sending !== undefined) {
+      await this.#returns.sending
+      this.#returnArrived()
+    }
     const fetcher = this.#fetcher
     this.#fetcher = 'refused'
     const closeFetcher =

@@ -151,10 +151,16 @@ async function awaitOperators(
   // An operator that buffers an endless stream emits its acked messages only now, so wait for that work too.
   else if (scope.hasAckedWork) await afterResults.then(clock.yieldToEventLoop).then(() => scope.closed())
   const tails = [...scope.tails].filter(({ origin }) => origin)
-  if (scope.isCut && tails.length > 0) await afterResults.then(() => warnOfCut(scope.tails, 'grace'))
+  if (scope.isCut && tails.length > 0) {
+    await afterResults.then(() => warnOfCut(scope.tails, 'grace'))
+    return
+  }
   // Complete the sources, so that an operator such as `bufferTime` emits the results that it still holds. Wait until
   // the grace period ends at the latest.
-  else for (const tail of tails) if (!(await tail.awaitUntil(graceEndsAt))) break
+  for (const tail of tails) {
+    const hasEnded = await tail.awaitUntil(graceEndsAt)
+    if (!hasEnded) break
+  }
 }
 
 function mustRunToCompletion(flow: object, { untilEmpty }: SinkKind<never>): boolean {

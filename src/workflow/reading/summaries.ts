@@ -36,7 +36,8 @@ export async function* listSummaries(
     for await (const run of runs) {
       if (shown.has(run.id)) continue
       yield run
-      if (shown.add(run.id).size === filter.limit) return
+      shown.add(run.id)
+      if (shown.size === filter.limit) return
     }
 }
 

@@ -45,7 +45,7 @@ describe.each(['closure', 'task'])('in a %s', (place) => {
     on(memoryBackend(), async (world) => {
       const { warnings, findings, advice } = await deploy(world, place, ['bug', 'bug', 'bug'])
       for (const text of [findings.join(' '), advice]) expect(text).toContain('Deploy a fix, or roll back.')
-      expect(warnings).toContain('waits for the fix of a bug')
+      expect(warnings).toContain('waits for a bug to be fixed')
       expect([warnings, ...findings, advice].join(' ')).not.toMatch(OF_OUTAGE)
     }))
 

@@ -361,6 +361,8 @@ it('does not tell a worker that a retried message is lost', () =>
     await queue.retry('job-1')
     expect(await working).toMatchObject({ acked: 1 })
     expect(warnings).toEqual([
-      expect.stringContaining('This worker had lost its lease before, so the failure costs no further attempt.'),
+      expect.stringContaining(
+        'This worker had already lost its lease on the message when the call failed, so the failure costs no further attempt.',
+      ),
     ])
   }))

@@ -39,7 +39,7 @@ it.each([
       const save = worker(10)
       const { acked, requeued } = await work([reading(() => edited), mergeMap(save, 1)])
       expect([save.done, acked, requeued]).toEqual([edited, 1, 0])
-      expect(warnings.at(-1)).toContain('so all its parts run again')
+      expect(warnings.at(-1)).toContain('so all its items run again')
     }
   }),
 )

@@ -308,14 +308,14 @@ describe('a checkpoint', () => {
 describe('the process warns at a stop', () => {
   const plain = flatMapPayload(upTo)
   it.each([
-    ['many rows', [plain, mergeMap(worker(1), 100)], 12, 'pass { resumable: true } to the split'],
-    ['slow rows', [plain, mergeMap(worker(1_000), 1)], 7_000, 'pass { resumable: true } to the split'],
+    ['many rows', [plain, mergeMap(worker(1), 100)], 12, 'pass { resumable: true } to the operator'],
+    ['slow rows', [plain, mergeMap(worker(1_000), 1)], 7_000, 'pass { resumable: true } to the operator'],
     ['rows with results', [rows, mergeMap(() => wait(1_000), 1, { storeResult: true })], 7_000, 'store no results'],
     [
       'inner rows',
       [flatMapPayload((file) => [file], { resumable }), plain, mergeMap(worker(1), 100)],
       12,
-      'outer split',
+      'outer operator',
     ],
   ])('that loses %s', (_, steps, ms, text) =>
     marbles(async (helpers) => {
@@ -343,7 +343,7 @@ it('the process warns of a file that keeps returning without a finished part', (
     const { work, warnings } = await fileOf(helpers, 1)
     const split = flatMapPayload(() => [checkpoint(0), 'row'], { resumable })
     await work([split, mergeMap(({ release }) => wait(10).then(release), 1)], 200)
-    expect(warnings).toEqual([expect.stringContaining('Its split has not advanced in this delivery')])
+    expect(warnings).toEqual([expect.stringContaining('this delivery has saved no new progress')])
   }))
 
 it('a stored result has the results of all parts, also after a stop', () =>

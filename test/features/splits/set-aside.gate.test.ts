@@ -63,7 +63,7 @@ it.each([
       onFailure: undefined,
     })
     expect([await setAside(), save.done]).toEqual([[3, 9], except([3, 9], 10)])
-    expect(warnings).toEqual([expect.stringContaining('The part is set aside in queue')])
+    expect(warnings).toEqual([expect.stringContaining('has moved this part of the message to queue')])
   }),
 )
 

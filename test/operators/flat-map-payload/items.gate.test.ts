@@ -228,7 +228,7 @@ describe('cleanUp', () => {
       const queue = testQueue('a', undefined, { onWarning: ({ code, message }) => warnings.push([code, message]) })
       const split = flatMapPayload(() => [1], { cleanUp, timeoutMs: 100 })
       const { acked } = await run(pipe(queue.source(), split, mergeMap(worker(1), 1)), { signal: stopAt(20_000) })
-      const text = expect.stringContaining(`the cleanUp of message "a" has failed: ${reason}`)
+      const text = expect.stringContaining(`the cleanUp callback for message "a" has failed: ${reason}`)
       expect([acked, warnings]).toEqual([1, [['MILLRACE_ERROR', text]]])
     }),
   )

@@ -92,10 +92,10 @@ export const FAILURES = {
   'unchecked-repair': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
     text: ({ id }: OfMessage) =>
-      `dead letter ${describeName(id)} is being sent back with a repaired payload, but a schema or a codec had ` +
-      'converted its payload when it was routed. Values that you copied from the dead letter may arrive wrong, so ' +
-      'check the result. To keep payloads exactly as stored, use deadLetter({ to, all: true }) with a queue that ' +
-      'has the same codec.',
+      `dead letter ${describeName(id)} is being sent back to its original queue with a repaired payload. A schema ` +
+      'or a codec had converted the payload before deadLetter({ to }) moved it, and the original queue expects ' +
+      'the unconverted form. Values that you copied from the dead letter may arrive wrong, so check the result. ' +
+      'To keep payloads exactly as stored, use deadLetter({ to, all: true }) with a queue that has the same codec.',
   },
   /**
    * The calls of a step have been failing for several seconds, and Millrace treats that as an outage. Their messages
@@ -119,7 +119,7 @@ export const FAILURES = {
       needsPerKey,
       ...work
     }: OfWaitingStep & Pick<Outage, 'reason' | 'isBug'> & { needsPerKey: boolean }) =>
-      `${describeWork(work)} ${describeWait(isBug)}, and loses no attempt. ` +
+      `${describeWork(work)} ${describeWait(isBug)}, without using up attempts. ` +
       (needsPerKey
         ? 'The waiting runs of one key can occupy all concurrency slots, so set perKey.concurrency on the workflow. '
         : '') +
@@ -179,7 +179,7 @@ export const FAILURES = {
   'clean-up': {
     code: 'MILLRACE_ERROR',
     text: ({ id, error }: OfMessage & OfError) =>
-      `the cleanUp of message ${describeName(id)} has failed: ${describeReason(error)}`,
+      `the cleanUp callback for message ${describeName(id)} has failed: ${describeReason(error)}`,
   },
 } satisfies Causes
 
@@ -198,13 +198,14 @@ function describeOutage({ step, extent, ms, reason, seemsDown, isOfKey, isBug, .
     : 'If the service is up, the message itself may be bad'
   const limit = seemsDown ? '' : ' It can wait for up to outlastOutages.maxMs (a day by default).'
   return (
-    `${describeWork(message)} ${describeWait(isBug)} in ${describeName(stepTitle(step))}, and loses no attempt. ` +
-    `Its failures began ${Math.round(ms / 1_000)} s ago.${others}${limit} ${isBug ? 'Deploy a fix, or roll back' : advice}: ${reason}`
+    `${describeWork(message)} ${describeWait(isBug)} in ${describeName(stepTitle(step))}, without using up ` +
+    `attempts. Its failures began ${Math.round(ms / 1_000)} s ago.${others}${limit} ` +
+    `${isBug ? 'Deploy a fix, or roll back' : advice}: ${reason}`
   )
 }
 
 function describeWait(isBug: boolean): string {
-  return isBug ? 'waits for the fix of a bug' : 'waits out an outage'
+  return isBug ? 'waits for a bug to be fixed' : 'waits out an outage'
 }
 
 function describeFailure(failure: FailureFacts): string {
@@ -219,12 +220,14 @@ function adviseOnFailure({ step, couldOutlast }: FailureFacts): string[] {
 }
 
 function describeNext({ next, error, delayMs, setAsideTo }: Failure): string {
-  if (setAsideTo !== undefined) return `The part is set aside in queue ${describeName(setAsideTo)}.`
+  if (setAsideTo !== undefined)
+    return `The setAside option has moved this part of the message to queue ${describeName(setAsideTo)}.`
   if (next === 'retry')
     return `The next attempt follows in ${Math.round(delayMs)} ms, or later if it waits behind a backlog.`
   if (next === 'dead-letter') return 'It is a dead letter now.'
   return isLostLease(error)
-    ? 'This worker had lost its lease before, so the failure costs no further attempt.'
+    ? 'This worker had already lost its lease on the message when the call failed, so the failure costs no further ' +
+        'attempt.'
     : 'It gets no further attempt.'
 }
 

@@ -44,8 +44,8 @@ export const HANDLERS = {
   unsettled: {
     code: 'MILLRACE_STALLED',
     text: ({ id, reader }: OfMessage & { reader: Reader }) =>
-      `message ${describeName(id)} was delivered, but cannot finish, because nobody settles it. ` +
-      `${WAYS_TO_SETTLE[reader]}`,
+      `message ${describeName(id)} was delivered, but cannot finish, because nobody settles it (acks, fails or ` +
+      `releases it). ${WAYS_TO_SETTLE[reader]}`,
   },
   /**
    * An RxJS operator, such as RxJS's `filter`, has dropped a delivery without settling it. Millrace assumes this once
@@ -56,7 +56,8 @@ export const HANDLERS = {
     text: ({ id }: OfMessage) =>
       `an RxJS operator has dropped message ${describeName(id)} without acking it, which costs the message an ` +
       'attempt. To drop messages, import filter from millrace instead of rxjs. If your code acks in the ' +
-      `background, call delivery.progress() until it acks, or set the source's "credit" option.`,
+      `background, call delivery.progress() until it acks, or set the source's "credit" option (how many ` +
+      'deliveries may be unacked at once).',
   },
   /**
    * A handler has not reported progress for `maxLeaseMs`, or for an hour if that option is not set. It may be hanging.
@@ -121,9 +122,10 @@ export const HANDLERS = {
   'results-ahead': {
     code: 'MILLRACE_ACKS_EARLY',
     text: ({ pausedMs }: { pausedMs: number }) =>
-      `no call in an RxJS concatMap or mergeMap has finished for ${pausedMs / 1000} s, so the worker stops waiting for that operator. ` +
-      'It now acks messages whose results pile up in memory, and a crash or a shutdown loses those results. ' +
-      "Run the slow call in Millrace's concatMap or mergeMap, and move the work before it into mapPayload.",
+      `no call in an RxJS concatMap or mergeMap has finished for ${pausedMs / 1000} s, so the worker stops ` +
+      'waiting for that operator, and goes on handling and acking messages. Their results pile up in memory in ' +
+      "front of the operator, where a crash or a shutdown loses them. Run the slow call in Millrace's concatMap " +
+      'or mergeMap, and move the work before it into mapPayload.',
   },
   /**
    * A handler has settled its message, and has then kept running for an hour without reporting progress. It is not
@@ -132,9 +134,10 @@ export const HANDLERS = {
   'outlasts-lane': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `the handler of message ${describeName(id)} has settled its message, and has then reported no progress for ` +
-      'an hour. It continues to run, but no longer counts towards the concurrency limit. If the work is just long, ' +
-      'call delivery.progress() regularly. To abort such a handler, set timeoutMs.',
+      `the handler of message ${describeName(id)} is still running after the message was acked, failed or ` +
+      'released, and has reported no progress for an hour. It continues to run, but no longer counts towards the ' +
+      'concurrency limit. If the work is just long, call delivery.progress() regularly. To abort such a handler, ' +
+      'set timeoutMs.',
   },
   /**
    * A handler has settled its message, and has then kept running for the source's `maxLeaseMs` without reporting
@@ -143,9 +146,9 @@ export const HANDLERS = {
   'max-lease': {
     code: 'MILLRACE_GIVEN_UP',
     text: ({ id }: OfMessage) =>
-      `maxLeaseMs has aborted the handler of message ${describeName(id)}, which had settled its message and then ` +
-      'kept running without reporting progress. Its concurrency slot now takes the next call. If the work is just ' +
-      'long, call delivery.progress() regularly, or raise maxLeaseMs.',
+      `maxLeaseMs has aborted the handler of message ${describeName(id)}. The message was already acked, failed ` +
+      'or released, but the handler kept running without reporting progress. The handler no longer counts towards ' +
+      'the concurrency limit. If the work is just long, call delivery.progress() regularly, or raise maxLeaseMs.',
   },
   /**
    * A handler's signal has aborted, because the handler timed out or lost its message, but the handler has not returned
@@ -155,15 +158,16 @@ export const HANDLERS = {
   'given-up': {
     code: 'MILLRACE_GIVEN_UP',
     text: (work: OfMessage & { step?: string }) =>
-      `the handler of ${describeWork(work)} has ignored its aborted signal for too long, and may still run. ` +
-      `Its concurrency slot now takes the next call. Pass ${work.step ? 'its signal' : 'delivery.signal'} on to the work.`,
+      `the handler of ${describeWork(work)} has ignored its aborted signal for too long, and may still run. The ` +
+      'handler no longer counts towards the concurrency limit. Pass ' +
+      `${work.step ? 'its signal' : 'delivery.signal'} on to the work, so that the work can be aborted.`,
   },
   'runs-alone': {
     code: 'MILLRACE_RUNS_ALONE',
     text: ({ id }: OfMessage) =>
-      `message ${describeName(id)} has lost its lease twice, so it may be crashing or blocking its worker. To ` +
-      'protect other messages, the worker now runs it alone, or first in a small batch. Check whether its handler ' +
-      'runs out of memory or blocks the event loop.',
+      `message ${describeName(id)} has lost its lease twice, so it may be crashing or blocking its worker. So ` +
+      'that another crash does not hit other messages, the worker now runs it alone, or first in a small batch. ' +
+      'Check whether its handler runs out of memory or blocks the event loop.',
   },
   /**
    * The pipeline has two handlers in a row, so the first one acks before the second one runs. RxJS operators between
@@ -174,7 +178,7 @@ export const HANDLERS = {
     text: () =>
       'the pipeline has two handlers in a row. The first handler acks the message, so a crash or a failure in the ' +
       'second is not retried. Replace the first with a stage, which does not ack: mapPayload(work, { concurrency ' +
-      '}). If the early ack is intended, make it mergeMapSettled.',
+      '}). If the early ack is intended, use mergeMapSettled for the first handler.',
   },
   /** Your code has mutated a payload, and a call that is repeated in the worker gets the mutated payload. */
   'before-retry': {
@@ -206,12 +210,16 @@ export const HANDLERS = {
   'restored-payload': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
     text: ({ id }: OfMessage) =>
-      describeChange(id, 'Millrace has written the old fields back, so that it can repeat the call'),
+      describeChange(
+        id,
+        'Millrace has written the old fields back, so that it can retry the call with the original payload',
+      ),
   },
   /** Your code has mutated the payload of a part, so `setAside` stores the mutated payload instead of the original. */
   'before-set-aside': {
     code: 'MILLRACE_PAYLOAD_CHANGED',
-    text: ({ id }: OfMessage) => describeChange(id, 'So setAside stores the changed item instead of the original'),
+    text: ({ id }: OfMessage) =>
+      describeChange(id, 'The setAside option therefore stores the changed item in its queue, instead of the original'),
   },
   /**
    * Under `runWorker`, a call has been running for a minute in a step that has no `timeoutMs`. If the call hangs, it

@@ -5,12 +5,13 @@ import type { Causes, OfError, OfMessage } from './cause.ts'
 import { describeReason } from './describe.ts'
 
 const RESULTS_LOST =
-  'Any results that those operators held are lost, because their messages are already acked. ' +
-  'If that work must not be lost, do it in the handler, and move the earlier work into mapPayload(work, { concurrency }).'
+  'Any handler results that those operators held are lost, because their messages are already acked and will not ' +
+  'be redelivered. If that work must not be lost, do it in the handler, and move the earlier work into ' +
+  'mapPayload(work, { concurrency }).'
 
 const PREFETCH_OBSTACLES: Record<PrefetchObstacle, string> = {
   autoAck: 'autoAck is on, so a crash would lose the prefetched messages',
-  rate: 'the queue has a rate, and prefetched messages could start faster than the rate allows',
+  rate: 'the queue has a rate limit, and prefetched messages could start faster than the rate allows',
   maxClaimed: 'prefetched messages would use up the limit maxClaimed',
   maxDeliveries: 'maxDeliveries is below 3, so crashes could turn prefetched messages into dead letters',
   reserve: 'prefetched messages would take the concurrency slots that "reserve" keeps free',
@@ -37,8 +38,8 @@ export const PIPELINES = {
     code: 'MILLRACE_CREDIT',
     text: () =>
       'only one message at a time is processed, because RxJS never acks. Import mergeMap or concatMap from ' +
-      'millrace instead of rxjs, or use handle(work). If you ack manually, set the concurrency with queue.source({ ' +
-      'credit }). To drop messages, import filter from millrace.',
+      'millrace instead of rxjs, or use handle(work). If you ack manually, set the concurrency with ' +
+      'queue.source({ credit }). To drop messages, import filter from millrace.',
   },
   /**
    * RxJS's `switchMap` has cancelled a running handler when the next message arrived. The source now delivers one
@@ -69,8 +70,8 @@ export const PIPELINES = {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
       `message ${describeName(id)} goes back to its queue unprocessed. An operator such as take has unsubscribed ` +
-      'from the source, and a later RxJS operator held the message until the grace period had expired. Pass take ' +
-      "and that operator to Millrace's pipe() as separate arguments, so that the source can wait for the message.",
+      'from the source, and a later RxJS operator held the message until the grace period had expired. Pass both ' +
+      "operators to Millrace's pipe() as separate arguments, so that the source can wait for the message.",
   },
   /**
    * The operators downstream of the handler were stopped before they could complete. The cause is a `killSignal`, an
@@ -107,8 +108,8 @@ export const PIPELINES = {
     code: 'MILLRACE_PREFETCH_OFF',
     per: 'why',
     text: ({ why }: { why: PrefetchObstacle }) =>
-      `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}. So it claims no messages in advance. To ` +
-      'silence this warning, remove the prefetch option.',
+      `this worker ignores prefetch, because ${PREFETCH_OBSTACLES[why]}. The worker therefore claims no messages ` +
+      'in advance. To silence this warning, remove the prefetch option.',
   },
   /**
    * A sink has shut down without waiting for the running messages of a source, because `share` or a custom Observable
@@ -118,8 +119,8 @@ export const PIPELINES = {
     code: 'MILLRACE_ERROR',
     text: () =>
       'a sink has shut down without waiting for the running messages of this source, because share() or a custom ' +
-      'Observable hides the source from the sink. To get a graceful shutdown, apply that operator directly to the ' +
-      'source, as in pipe(queue.source(), operator)',
+      'Observable hides the source from the sink. To get a graceful shutdown, apply share() or your custom ' +
+      'operator directly to the source, as in pipe(queue.source(), operator)',
   },
   /**
    * A worker has failed to publish its report to the store, so the dashboard may show old figures. The worker keeps
@@ -129,7 +130,7 @@ export const PIPELINES = {
     code: 'MILLRACE_ERROR',
     isOfStore: true,
     text: ({ error }: OfError) =>
-      "this worker's report could not be published, so the dashboard may show old figures. Messages are still " +
-      `processed. The error: ${describeReason(error)}`,
+      "this worker's statistics report could not be published, so the dashboard may show old figures. Messages " +
+      `are still processed. The error: ${describeReason(error)}`,
   },
 } satisfies Causes

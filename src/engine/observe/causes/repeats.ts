@@ -13,9 +13,11 @@ export const REPEATS = {
   'lost-parts': {
     code: 'MILLRACE_STALLED',
     text: ({ id, count, hasCursors }: OfMessage & { count: number; hasCursors: boolean }) =>
-      `${released(id)} Its ${count} finished parts will run again. To keep them, ` +
+      `${released(id)} The message was split into parts (as by flatMapPayload). Its ${count} finished parts will ` +
+      'run again. To keep them, ' +
       (hasCursors
-        ? 'pass { resumable: true } to the split, and store no results of its parts.'
+        ? 'pass { resumable: true } to the operator that splits it, and store no results of the parts (as ' +
+          'storeResult does).'
         : 'forward the message with toQueue() to a store that supports cursors, and split it there with { resumable: true }.'),
   },
   /** Shutdowns keep aborting a long job that saves no cursor, so the job restarts from the beginning each time. */
@@ -66,18 +68,19 @@ export const REPEATS = {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
       `${released(id)} It waited in the worker for a limit or a concurrency slot until maxLeaseMs expired, so the ` +
-      'stages that it had passed will run again. Raise maxLeaseMs above that waiting time, or move the slow step ' +
-      'to a separate queue.',
+      'earlier steps (such as mapPayload) that it had passed will run again. Raise maxLeaseMs above that waiting ' +
+      'time, or move the slow step to a separate queue.',
   },
   /**
-   * A message with a resumable split has been released many times, and the split has saved no new progress in the
-   * latest delivery. One part may be causing a release every time.
+   * A message that a resumable operator (such as `flatMapPayload`) splits into parts has been released many times, and
+   * its latest delivery has saved no new progress. One part may be causing a release every time.
    */
   'no-advance': {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
-      `${released(id)} Its split has not advanced in this delivery. Look for a part whose handler always throws ` +
-      'RetryAfter or calls release(), and make that part fail instead.',
+      `${released(id)} The message is split into parts (as by flatMapPayload), and this delivery has saved no new ` +
+      'progress. Look for a part whose handler always throws RetryAfter or calls release(), and make that part ' +
+      'fail instead.',
   },
   /**
    * A step was paused by setting its concurrency to 0, which has released a message that had already passed a stage.
@@ -87,8 +90,9 @@ export const REPEATS = {
     code: 'MILLRACE_STALLED',
     text: ({ id }: OfMessage) =>
       `message ${describeName(id)} was released, because a stage or its handler is paused (its concurrency is 0). ` +
-      'The stages that the message had passed will run again, and other messages may be affected too. To keep that ' +
-      'work, pause the queue instead, or leave the step a concurrency of at least 1.',
+      'The earlier steps (such as mapPayload) that the message had passed will run again. The same can happen to ' +
+      'other messages in this worker. To keep that work, pause the queue instead, or leave the step a concurrency ' +
+      'of at least 1.',
   },
 } satisfies Causes
 

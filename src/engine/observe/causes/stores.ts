@@ -51,7 +51,9 @@ export const STORES = {
   },
   'unfinished-copy': {
     code: 'MILLRACE_UNFINISHED_COPY',
-    text: () => 'the queue is paused, because a copy to this store has not finished. Run the same millrace copy again',
+    text: () =>
+      'the queue is paused, because a copy to this store has not finished. To finish the copy, run the same ' +
+      '"millrace copy" command again',
   },
   /**
    * The value passed to `delivery.progress()` is too large, or cannot be serialised as JSON. The job continues, and

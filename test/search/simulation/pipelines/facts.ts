@@ -164,5 +164,5 @@ function addCall(claim: Claim | undefined, entry: Entry & { step: string }, payl
 }
 
 export function warnsOfOrder({ message }: { readonly message: string }): boolean {
-  return message.includes('has reached oneAtATime() after a later delivery of its key, because an async')
+  return message.includes('has reached oneAtATime() after a newer message with the same key, because an async')
 }

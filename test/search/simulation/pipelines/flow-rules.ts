@@ -117,7 +117,7 @@ export const FLOW_RULES: Readonly<Record<string, Rule>> = {
         warnsOfRepeats(warning) ||
         warnsOfHugeCost(warning.message) ||
         warnsOfShortWindow(warning.message) ||
-        warning.message.includes('because it has waited in the store') ||
+        warning.message.includes('The older message had gone back to the queue') ||
         (mayReorder && warnsOfOrder(warning)) ||
         (hasPause && warnsOfPause(warning)) ||
         (hasChanges && /perhaps under other indexes|has found a different item/.test(warning.message))

@@ -1,6 +1,6 @@
 /**
- * Collects what one operation has changed in a queue. After the operation, the backend turns these changes into hints,
- * which wake waiting consumers and callers that await an outcome.
+ * Collects what one operation has changed in a queue, such as that a message has become ready. After the operation, the
+ * backend uses this summary to wake waiting consumers, and callers that await a message's result.
  */
 
 import { NEVER } from './message.ts'

@@ -2,8 +2,8 @@
  * Deletes the dead letters that exceed `retention.deadMs` or `retention.maxDead`, oldest first. `upkeep.ts` calls it
  * during ordinary operations.
  *
- * It needs no data on the individual dead letters besides their order and time of death. So it also applies to dead
- * letters that an older release has created.
+ * The rule needs only the order of the dead letters and the time at which each was created. Older releases store both
+ * too, so the rule also applies to their dead letters.
  */
 import { type Message, NEVER } from './message.ts'
 import type { QueueStore } from './queue-store.ts'

@@ -2,8 +2,9 @@
  * Implements the `history` setting, which keeps a copy of each finished message. `QueueStore.end` adds the copies,
  * `upkeep.ts` trims them, and `StoreDriver.finished` lists them.
  *
- * The history is stored separately from messages and outcomes. So it plays no part in duplicate detection, the same id
- * can appear in it many times, and workers of older releases can ignore it.
+ * The history is stored separately from the messages and their outcomes (the small records of how they ended). So it is
+ * not used to detect duplicate ids, the same id can appear in it many times, and workers of older releases can ignore
+ * it.
  */
 
 import {

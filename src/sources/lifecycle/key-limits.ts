@@ -1,8 +1,9 @@
 /**
- * The storage interface for limits that override the per-key defaults for one key, plus helpers to list them. Each
- * backend implements `KeyLimitStore`, and `holdOnKeyQueue` enforces the limits.
+ * The storage interface for the limits of individual message keys, such as a higher `concurrency` for one tenant, and
+ * helpers that list those limits. Each backend implements `KeyLimitStore`, and `key-queues.ts` enforces the limits.
  *
- * The limits are not part of the key's `KeyQueue` record, because that record is deleted whenever the key is idle.
+ * The limits are stored separately from the key's scheduling state (`KeyQueue`), because that state is deleted whenever
+ * the key is idle.
  */
 import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
 

@@ -2,14 +2,15 @@
  * A base class that keeps the history of finished messages within `history.maxBytes`. The memory and SQLite histories
  * extend it. Sizes are only measured if that setting is present.
  *
- * Measuring a large existing history at once would take too long, so the class tracks the size of a range of entries:
+ * Measuring a large existing history at once would take too long, so the class stores the total size of only a range of
+ * entries, from `first` to `last`:
  *
  *   oldest ········ first ━━━━━━━━━━━━ last ········ newest
  *      not counted yet      counted       added since, maybe by an older release
  *
- * The range starts at the newest entry, and each operation extends it by a bounded amount at either end. Its total
- * never exceeds the true size, so no entry is deleted too early. If an older release deletes a counted entry, the count
- * restarts.
+ * The range starts at the newest entry, and each operation extends it by a bounded amount at either end. The range's
+ * total never exceeds the size of the whole history, so no entry is deleted too early. If an older release deletes a
+ * counted entry, the count restarts.
  */
 import type { Stamp } from './history.ts'
 

@@ -1,10 +1,12 @@
 /**
- * Re-enqueues a dead letter as a new message, for `StoreDriver.takeBack`. The dead letter either was routed to another
- * queue, or is in this queue and gets a repaired payload.
+ * Re-enqueues a dead letter as a new message, for `StoreDriver.takeBack`. There are two uses: bringing back a dead
+ * letter that `deadLetter({ to })` has moved to another queue, and replacing one of this queue's dead letters with a
+ * repaired payload.
  *
- * The same atomic operation deletes the dead letter, so it is re-enqueued only once. If the dead letter is in another
- * store, the caller has to delete it afterwards. In that case the queue stores a receipt (an outcome), so that it can
- * recognise a repeated request.
+ * The same atomic operation deletes the dead letter, so it is re-enqueued only once. That is impossible if the dead
+ * letter is in another store, so the caller has to delete it afterwards. In that case this queue stores a *receipt*, a
+ * record that marks the dead letter's id as done. If the caller repeats the request, the receipt prevents a second
+ * enqueue.
  */
 import type { ReturningLetter, TakeBackResult } from '../../contract/driver/driver.ts'
 import { LimitError, QueueFullError } from '../../contract/errors/errors.ts'

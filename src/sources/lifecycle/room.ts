@@ -2,9 +2,11 @@
  * Enforces `maxLength`, `maxBytes` and `perKey.maxLength`. It decides whether new messages fit into a queue, and which
  * old messages `'dropOldest'` evicts for them. Enqueues and requeues of dead letters call `planRoom`.
  *
- * With `perKey.maxLength`, a message only evicts messages of its own key, even when it is a limit of the whole queue
- * that is reached. The length of a key includes its delayed messages that were never delivered, which its key queue
- * does not count.
+ * In a queue with `perKey.maxLength`, a new message only evicts messages that have the same key. That holds even if the
+ * exceeded limit is the queue-wide `maxLength` or `maxBytes`.
+ *
+ * The length of a key includes its delayed messages that were never delivered. The key's own counters (`KeyQueue`) omit
+ * those messages, so they are counted separately.
  */
 import { QueueFullError } from '../../contract/errors/errors.ts'
 import type { SharedSettings } from '../../contract/settings/settings.ts'

@@ -1,9 +1,9 @@
 /**
- * Chooses the messages for a claim in a queue with key queues, round-robin by key. `claiming.ts` iterates over
+ * Chooses which messages a claim gets, in a queue that serves its message keys round-robin. `claiming.ts` iterates over
  * `inTurn`.
  *
- * A *round* consists of one message from each open key queue that has the same rank and turn. Where reads are
- * expensive, several rounds are read ahead.
+ * A *round* consists of the first message of each key that is next in line: see `KeyQueueStore.nextRound`. If reading a
+ * round is expensive for the store, several rounds are read at once.
  */
 import type { GatedQueue } from './gate.ts'
 import { type KeyQueue, type KeyQueueStore, NO_KEY } from './key-queues.ts'

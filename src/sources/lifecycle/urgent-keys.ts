@@ -1,19 +1,21 @@
 /**
- * Lets an urgent message skip ahead in a queue that has both `ageing` and key queues. Without this rule, the message's
- * key would wait for the next round of the round-robin.
+ * Lets an urgent message skip ahead in a queue that has `ageing` and serves its message keys round-robin. Without this
+ * rule, a key with a new message would wait for the next round, however urgent the message is.
  *
  * A key joins the current round if both of these are true:
  *
- * - No message of the key was claimed since the key was last empty, and a new message is now its first.
- * - That message is more urgent than a message that is still waiting in the round.
+ * - The new message is the key's first, and no message of the key was claimed since the key was last empty. So a key
+ *   with a backlog is never served twice in one round.
+ * - The new message is more urgent than a message that is still waiting in the round.
  *
- * So a key with a backlog is never served twice in one round. In return, the first less urgent key of the round is
- * moved ahead of the keys that join. Without that, a steady stream of new keys would keep the round from ever
- * finishing, and keys with a backlog would starve.
+ * A steady stream of new keys could keep the round from ever finishing, and starve the keys with a backlog. So whenever
+ * keys join, the first key that they would overtake is moved ahead of them.
  *
- * The comparison treats the message as arriving now, even if it was due earlier. So only a lower priority number lets a
- * key join. `runWithUpkeep` applies the rule at the end of an operation, to match Redis and PostgreSQL, which store a
- * whole batch at once.
+ * The comparison treats the new message as arriving now, even if it was due earlier. So only a lower priority number
+ * makes it more urgent, not its age.
+ *
+ * `runWithUpkeep` applies the rule once, at the end of an operation. That gives the same order as Redis and PostgreSQL,
+ * which store a whole batch at once.
  */
 import { changeKeyQueue, type KeyQueue, NO_KEY } from './key-queues.ts'
 import type { Message } from './message.ts'

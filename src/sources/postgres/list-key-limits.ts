@@ -1,6 +1,7 @@
 /**
- * Implements the driver's `listKeyLimits()`, which lists the limits of individual keys. It is a read-only query, like
- * those in `copying.ts`, because `millrace copy` calls it too, and must not change its source.
+ * Implements the driver's `listKeyLimits()`, which lists the concurrency and rate limits that are set for individual
+ * message keys. It is a read-only query, because `millrace copy` calls it too, and must not change the database that it
+ * copies from.
  */
 import type { KeyLimitsEntry, Page, Paged } from '../../contract/driver/driver.ts'
 import { pageOfKeyLimits } from '../lifecycle/key-limits.ts'

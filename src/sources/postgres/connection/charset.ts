@@ -1,9 +1,10 @@
 /**
- * Escapes the characters that the database's encoding lacks, before `Session` sends a text. For example, a LATIN1
- * database would reject a whole statement because of one emoji.
+ * Escapes the characters that the database's encoding cannot represent, before `Session` sends a text to PostgreSQL.
+ * Without this, a LATIN1 database would reject a whole statement because of one emoji.
  *
- * Every stored text is JSON or comes from `toText`, so any character can be written as a JSON escape. Characters that
- * the encoding has must stay unescaped, because ids that are already stored have them in that form.
+ * Such a character is written as a JSON escape, `\uXXXX`. Reading restores it, because every stored text is either JSON
+ * or is decoded by `fromText`. Characters that the encoding can represent must stay unescaped: stored ids contain them
+ * unescaped, so an escaped id would no longer match.
  */
 
 export const HOLDS_ALL = `current_setting('server_encoding') IN ('UTF8', 'SQL_ASCII')`

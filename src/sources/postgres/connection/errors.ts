@@ -1,8 +1,10 @@
 /**
- * Converts the errors of PostgreSQL, poolers and `pg` to Millrace errors, for the sessions and the pool in this folder.
+ * Converts the errors of PostgreSQL, of connection poolers such as PgBouncer, and of the package `pg` to Millrace
+ * errors. `Session` and `SessionPool` use it.
  *
- * Only the errors listed here are permanent (`BackendError`). Every other error counts as an outage
- * (`BackendUnavailableError`), which the engine retries, because a pooler may send any code.
+ * Only the errors listed here are permanent (`BackendError`). Every other error becomes a `BackendUnavailableError`,
+ * which the engine retries. Unknown errors count as temporary because a pooler may report an outage with any error
+ * code.
  */
 import { BackendError, BackendUnavailableError, MillraceError } from '../../../contract/errors/errors.ts'
 import { BAD_IDENTITY, isBadIdentity } from '../../backend/tls-files.ts'

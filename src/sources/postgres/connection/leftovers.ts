@@ -1,6 +1,10 @@
 /**
- * Two clean-up checks for `SessionPool`: it detects a transaction that the user's code has left open on a pooled
- * connection, and it ends abandoned sessions on the server.
+ * Two checks with which `SessionPool` cleans up PostgreSQL connections:
+ *
+ * - `isInTransaction` detects a connection that the user's code has returned to the pool without `COMMIT` or
+ *   `ROLLBACK`.
+ * - `endStalledSessions` terminates server sessions that still wait for a synchronous standby, after our client has
+ *   timed out and disconnected.
  */
 import type { Client } from 'pg'
 import { isPermissionDenied } from './errors.ts'

@@ -1,9 +1,9 @@
 /**
- * Migrates a schema that other processes are using, for `prepare()` in `format.ts`.
+ * Migrates a PostgreSQL schema while other processes are using it. `prepare()` in `format.ts` calls it.
  *
- * All queues are blocked during a migration, so it gives up after a few seconds. All processes then wait for a growing
- * pause before the next try. That pause is stored as the SQL comment of the table `format`, because an old schema has
- * no other place for it.
+ * A migration blocks all queues, so it gives up after a few seconds. After a failure, all processes wait before they
+ * try again, and the wait doubles with each failure. The time of the next try is stored with `COMMENT ON TABLE format`,
+ * because an old schema has no column for it.
  */
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
 import { NOW } from '../sql/fragments.ts'

@@ -1,8 +1,9 @@
 /**
- * Lends the connections of a `pg` pool to the calls of `Database`, and discards the connections that fail.
+ * Lends the connections of a `pg` pool to the queries of `Database`, and discards the connections that fail.
  *
- * During an outage, only one call at a time tries to connect, and the others fail with it. That reduces the load on the
- * server. It also leaves gaps between the attempts, in which a program whose callers have given up can exit.
+ * While the server is unreachable, only one query at a time tries to connect. The other queries wait for that attempt,
+ * and fail if it fails. This reduces the load on the server. It also leaves moments in which no attempt keeps the event
+ * loop busy, so a program that has stopped waiting for the database can exit.
  */
 
 import type { Client, Pool, PoolClient } from 'pg'

@@ -1,6 +1,9 @@
 /**
- * Plans an exact call for the `Executor`: applies each queue's inbox to a snapshot of that queue, and then runs the
- * operations on it. The server stores the result only if the queues are unchanged since the snapshot.
+ * Computes the changes for an *exact call*: a write that is based on a snapshot of the queues, and that the server
+ * stores only if those queues are unchanged since the snapshot. `Executor` loads the snapshot and sends the result.
+ *
+ * Everything here runs in memory. First it applies each queue's inbox (the enqueues, acks and cancels that were
+ * committed without the queue's lock). Then it runs the requested operations.
  */
 
 import { isGroup } from '../../../contract/reserved/names.ts'

@@ -1,10 +1,10 @@
 /**
- * The base class of `QuickPlan` and `ExactPlan`. A plan is a dry run: it runs operations on in-memory copies of their
- * queues (working sets), and collects the answers and the changes. It stores nothing, and resolves no caller's promise.
- * The `Executor` does both.
+ * A *plan* is a dry run of some queue operations, such as enqueues and acks. It runs them on in-memory copies of the
+ * PostgreSQL rows, and collects their results and the changed rows. `Executor` then sends the changes to the server,
+ * and passes the results on. This file has the base class of the two kinds of plan, `QuickPlan` and `ExactPlan`.
  *
- * If an operation reads a row that is not loaded, the plan has *missed*, and its answers are invalid. The executor then
- * loads the missing rows, and makes a new plan.
+ * If an operation reads a row that is not in memory, the plan records a *miss*, and its results are invalid. The
+ * executor then loads the missing rows, and makes a new plan.
  */
 import type { Caller } from '../../../contract/driver/caller.ts'
 import type { Operation, OperationKind } from '../../backend/store-driver.ts'

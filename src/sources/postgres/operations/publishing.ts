@@ -1,6 +1,7 @@
 /**
- * Works out from a call's plan and reply which consumers to wake, and passes that to `PostgresHints`. The `Executor`
- * calls it after each call.
+ * Decides whether a database call has changed anything that waiting consumers need to know, such as a message that has
+ * become ready. `Executor` calls these functions with the computed changes and the server's reply. They pass the result
+ * to `PostgresHints`, which wakes the consumers.
  */
 import { noChanges } from '../../lifecycle/changes.ts'
 import { NEVER } from '../../lifecycle/message.ts'

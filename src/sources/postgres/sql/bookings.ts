@@ -1,7 +1,9 @@
 /**
- * The table and the SQL function behind a `rateLimit` that processes share, for `../bookings.ts`. It implements the
- * algorithm of `sources/lifecycle/bookings.ts`. A booking is a single request to the server, so a limit's lock is never
- * held while waiting for a worker.
+ * The table and the SQL function that enforce a `rateLimit` shared by several processes. `../bookings.ts` calls the
+ * function, which reimplements the algorithm of `sources/lifecycle/bookings.ts`.
+ *
+ * Each reservation of capacity (a *booking*) is a single request to the server. So the server never holds a limit's
+ * lock while it waits for a slow or crashed worker.
  */
 import {
   EXPIRED_PER_REQUEST,

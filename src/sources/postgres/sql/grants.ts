@@ -1,10 +1,12 @@
 /**
- * The parts of the migration in `schema.ts` that give new functions and tables the same owner and grants as the
- * existing ones. A function that is only replaced keeps both anyway.
+ * The SQL with which a schema migration (`schema.ts`) gives each new function and table the same owner and grants as
+ * the existing ones. A function that is only replaced keeps its owner and grants anyway.
  *
- * Workers of all releases call the same functions. Without the grants, a running worker would fail at its first call of
- * a new function. Without the owner, a service could not run its next migration after an administrator has run this
- * one.
+ * The grants matter because running workers, even of an older release, start using the new SQL functions as soon as the
+ * migration commits. Without the grants, those workers would fail with a permission error.
+ *
+ * The owner matters if an administrator runs the migration. The new objects would otherwise belong to the
+ * administrator, so the service's own role could not replace them in the next migration.
  */
 
 const IN_SCHEMA = 'pronamespace = (SELECT oid FROM pg_namespace WHERE nspname = current_schema())'

@@ -2,9 +2,9 @@
  * Wraps the migration in `schema.ts` in a retry loop, so that it can wait for a locked table without blocking the
  * queues.
  *
- * A dump holds its table locks for minutes, and PostgreSQL makes all later statements queue up behind a waiting
- * `ALTER TABLE`. So the migration waits only briefly, rolls back, lets the queues work, and tries again. It gives up
- * after the caller's own `lock_timeout`, if one is set.
+ * For example, `pg_dump` holds its table locks for minutes, and PostgreSQL makes all later statements queue up behind a
+ * waiting `ALTER TABLE`. So the migration waits only briefly, rolls back, lets the queues work, and tries again. It
+ * gives up after the caller's own `lock_timeout`, if one is set.
  */
 
 /**

@@ -1,5 +1,6 @@
 /**
- * The SQL functions that update the outage of a key during quick calls, and that list the keys with an outage.
+ * The SQL functions that record and list *failing keys*: message keys whose handlers have reported that a service is
+ * down. Such a key is blocked for a while, and then lets one message through to test the service.
  * `sources/lifecycle/outages.ts` explains the rules.
  */
 

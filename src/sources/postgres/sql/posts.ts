@@ -1,13 +1,15 @@
 /**
- * The SQL functions for posts. A post is an enqueue that finds its queue's lock busy, and writes to the inbox instead
- * of waiting. `store_quick` calls `post`.
+ * The SQL functions for *posts*. A post is an enqueue that finds its queue's lock busy. Instead of waiting, it writes
+ * its messages to the table `inbox`, and a later call moves them into the queue.
  *
- * A post relies on the queue's state, which the holder of the lock may be changing. So it holds a second lock in shared
- * mode, from reading the state until its commit. The few calls that could invalidate a post take that lock exclusively:
+ * A post reads the queue's state without the queue's lock, so another call could change that state at the same time. To
+ * prevent this, each post holds a second lock in shared mode until it commits. Three kinds of call take that lock
+ * exclusively, and so wait for all running posts:
  *
- *   new settings, or a removal   a new limit must not reject a post that was already accepted
- *   the end of a backlog         during a backlog, a post wakes no worker
- *   the lookup of a receipt      the lost call may be a post that is still running
+ * - A call that changes the settings, or deletes the queue. A new limit must not reject a post that was already
+ *   accepted.
+ * - A call that ends a backlog. During a backlog, posts notify no worker, so this call must notify for them.
+ * - A call that checks whether a write with a lost reply took effect. That write may be a post that is still running.
  */
 import { NOW } from './fragments.ts'
 import { MAX_TAKEN_MESSAGES } from './inbox.ts'

@@ -1,10 +1,15 @@
 /**
- * Defines the view `readable`, with which users inspect messages in SQL. It decodes times, payloads and the escapes of
- * `toText`. An escape remains only for a character that the database cannot store.
+ * Defines the SQL view `readable`, with which users inspect messages by hand. It shows times as timestamps and payloads
+ * as text. It also removes the backslash escapes that Millrace adds to stored names and ids, except for characters that
+ * the database cannot store.
  *
- * A condition on an unescaped name could not use an index. So the view has two branches for `messages`. Most rows have
- * no escape in their queue or id, and show both columns unchanged. The other rows have their own index. Two more
- * branches show the inbox.
+ * A `WHERE` on a column that the view has unescaped could not use the table's indexes. So the view is a `UNION ALL` of
+ * four queries:
+ *
+ * - the messages with no escape in their queue name or id, which is most of them. Both columns are shown unchanged;
+ * - the other messages, which have their own index;
+ * - the enqueues in the table `inbox`, which are committed but not yet applied to their queue;
+ * - the acks and cancels in that table.
  */
 
 /** SQL literals for one and two backslashes. The prefix `E` makes them independent of `standard_conforming_strings`. */

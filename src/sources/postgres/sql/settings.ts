@@ -1,7 +1,10 @@
 /**
- * The SQL function `with_settings`, which copies numeric settings from a queue's JSON into columns of `queue_states`,
- * so that other functions need not parse it. `apply_exact` calls it. The client sends the other such columns itself:
- * see `settingsColumns`.
+ * The SQL function `with_settings`, which copies some numeric settings, such as `retention.maxDead`, from a queue's
+ * settings JSON into columns of `queue_states`. The other SQL functions then need not parse the JSON. It runs whenever
+ * a queue's settings change.
+ *
+ * The remaining settings that SQL needs are converted to columns by the client: see `settingsColumns` in
+ * `working-set/state.ts`.
  */
 import { NOW, numberIn, parsed } from './fragments.ts'
 

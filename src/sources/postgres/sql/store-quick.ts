@@ -1,10 +1,11 @@
 /**
- * The SQL function `store_quick`, which the procedure `store` calls for a quick call. It checks the changes that a
- * process has planned on cached rows, stores them, and then claims messages.
+ * The SQL function `store_quick`, which handles most enqueues, acks and claims. The client has computed its changes
+ * from cached rows, without reading first (a *quick call*). The function checks that those rows are still current,
+ * stores the changes, and then claims messages if the client asks for any.
  *
- * Each constant below is one step, and the function at the end of the file concatenates them. They are not separate SQL
- * functions, because each function call would copy the queue's state. Each step declares the variables that only it
- * uses.
+ * Each constant below is one section of the function's body, and the end of the file concatenates them. The sections
+ * are not separate SQL functions, because each function call would copy the queue's state. Each section declares the
+ * variables that only it uses.
  */
 import { isCleanUpDue } from './clean-up.ts'
 import { dueIn, ENTRY_POINT, FIRST_KEY_DUE_AT, hasId, NEXT_DUE_AT, NOW, replyWith, UPKEEP_AT } from './fragments.ts'

@@ -1,10 +1,11 @@
 /**
- * The tables and indexes, as the revisions that `schema.ts` lists. Released revisions must never change, including
- * their SQL comments. All times are epoch milliseconds by the server's clock.
+ * The SQL that creates the tables and indexes. `schema.ts` arranges these statements into numbered migrations
+ * (*revisions*). A released revision must never change, including its SQL comments. All times are epoch milliseconds by
+ * the server's clock.
  *
- * While any transaction holds an old snapshot, PostgreSQL keeps the index entries of deleted rows, and a scan has to
- * step over them. So frequent searches never begin at the start of an index: the queue's state records where the first
- * live entry can be.
+ * While any transaction holds an old snapshot, PostgreSQL keeps the index entries of deleted rows. A queue deletes from
+ * the front, so a scan from the start of an index would have to step over all those entries. So `queue_states` records
+ * where the first live entry can be, and frequent searches begin there.
  */
 
 import { WORKFLOW } from '../../../contract/reserved/names.ts'

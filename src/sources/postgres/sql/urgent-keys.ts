@@ -1,7 +1,7 @@
 /**
- * In a queue with `ageing`, lets a key with a new urgent message join the current round-robin round instead of waiting
- * for the next. Both quick and exact calls apply this SQL version. `sources/lifecycle/urgent-keys.ts` explains the
- * rule.
+ * The SQL version of `sources/lifecycle/urgent-keys.ts`, which explains the rule in full. A queue serves its message
+ * keys round-robin, so a key with a new message normally waits for the next round. In a queue with `ageing`, this SQL
+ * lets the key join the current round if its message has a more urgent priority.
  */
 import { AGEING_RANK } from '../../lifecycle/order.ts'
 

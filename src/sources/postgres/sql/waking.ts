@@ -1,21 +1,25 @@
 /**
- * The SQL that chooses which idle processes a quick call wakes, so that one new message does not make all of them
- * claim. `store-quick.ts` uses it, and `../hints.ts` receives the notifications.
+ * The SQL that chooses which idle processes to wake, so that one new message does not make all of them claim.
+ * `store-quick.ts` uses it, and `../hints.ts` receives the notifications.
  *
- * A process whose claim got too few messages joins the end of the queue's list of waiters (the "line", in the column
- * `waiters`). Each message that becomes claimable takes one process from the front. All listeners get the notification,
- * which names the chosen processes, and a deputy that claims if they do not. A notification without names wakes all
- * processes, and those that are alive form a new line.
+ * When a process's claim gets fewer messages than it asked for, the process joins the end of the queue's list of
+ * waiters (the column `waiters`, called the "line" in the SQL). Each message that becomes claimable removes one process
+ * from the front. All processes get the notification. It names the chosen processes, and one *deputy*, which claims a
+ * little later in case they have crashed. A notification without names wakes all processes, and those that are alive
+ * form a new list.
  *
- * When a delay ends, the last process in the line claims, because its last claim has told it that time. It is the
- * "timekeeper". But a process that has just failed a message may be broken, and it is usually the last. So a retry
- * marks it as the `retrier`, and moves the first process directly in front of it, as the timekeeper:
+ * No notification is sent when a delay ends. One waiter, the *timekeeper*, has a timer for that exact time. It is
+ * normally the last in the list, which got the time in the reply to its claim.
  *
- *   A B C  ->  B A C     C has failed a message. A gets the exact time, and C is its deputy
+ * Retries are an exception. The process whose handler has just failed (the `retrier`) is usually last in the list, but
+ * it may be broken, so another process should run the retry. The first waiter is therefore moved directly in front of
+ * the retrier, and becomes the timekeeper:
  *
- * A process that skips keys waits although messages are claimable. Its claim wakes all processes, because another may
- * accept those keys, and sets the line to `'{}'` instead of null. No more notifications are sent until another key
- * becomes claimable, which sets the line to null and wakes all again.
+ *   A B C  ->  B A C     C's handler has failed. A gets the exact time, and C is its deputy
+ *
+ * A claim with `skipKeys` can come back empty although messages with those keys are claimable. Such a claim wakes all
+ * processes, because another may accept those keys, and sets `waiters` to `'{}'` instead of null. No more notifications
+ * are sent until another key becomes claimable, which sets `waiters` to null and wakes all processes again.
  */
 import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.ts'
 import { CLAIMABLE } from './rules.ts'

@@ -1,6 +1,7 @@
 /**
- * Finds out, with one query, whether the user's transactions in which messages were acked are still open, have
- * committed, or were rolled back. `Within` calls it for `PendingAck.state()`.
+ * A user can ack a message inside their own PostgreSQL transaction, and the ack only counts if that transaction
+ * commits. This file finds out, with one query for many such acks, whether each transaction is still open, has
+ * committed, or was rolled back. `within.ts` uses it to implement `PendingAck.state()`.
  */
 import type { PendingAck, SqlTransaction } from '../../../contract/driver/driver.ts'
 import type { Database } from '../connection/database.ts'

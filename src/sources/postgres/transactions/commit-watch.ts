@@ -1,12 +1,13 @@
 /**
- * Polls the user's transactions in which this process has enqueued or cancelled messages. When one ends, `Within`
- * applies the inbox, which wakes the consumers.
+ * Detects the commit of a user's own transaction in which this process has enqueued or cancelled messages. It polls the
+ * status of those transactions. When one ends, `within.ts` applies the committed operations to the queue, which wakes
+ * the consumers.
  *
  * A `NOTIFY` in each transaction would be simpler, but such a commit holds a server-wide lock while it waits for the
  * disk.
  *
- * This process may exit right after the commit. So it keeps announcing its open transactions to the other processes,
- * whose consumers claim when the announcements stop.
+ * This process may exit right after the commit, before its next poll. So while a transaction is open, it sends a
+ * heartbeat to the other processes. When the heartbeats stop, their consumers check the queue.
  */
 import { inBackground } from '../../../contract/runtime/background.ts'
 import { REAL_CLOCK, sleep } from '../../../contract/runtime/clock.ts'

@@ -1,6 +1,7 @@
 /**
- * The `history` of a working set: reads finished messages from the snapshot, and collects the new ones for the change.
- * The shared queue logic uses it as its `HistoryStore`.
+ * The PostgreSQL implementation of `HistoryStore`, which holds the finished messages of a queue with the `history`
+ * setting. It does no I/O: it reads entries from a snapshot that is already loaded, and collects the new entries so
+ * that the next write can insert them.
  */
 
 import type { StoredFinished } from '../../../contract/driver/driver.ts'

@@ -1,6 +1,7 @@
 /**
- * Serves the sorted lists of messages, such as the ready or the delayed ones, to the operations of an `ExactSet`. Each
- * list is a `Window` on the rows in the snapshot.
+ * Lets queue operations read sorted lists of messages, such as the ready or the delayed messages, from a snapshot of a
+ * PostgreSQL queue. `ExactSet` uses it. The snapshot has only the first rows of each list, which a `Window` keeps in
+ * order while the operations move messages.
  */
 
 import { NO_KEY } from '../../lifecycle/key-queues.ts'

@@ -1,7 +1,9 @@
 /**
  * Finds out from the stack trace who is iterating over a flow: a `for await` loop, or Node's stream code.
- * `FlowIterator` needs to know, because a stream reads ahead, so that its unsettled deliveries must be treated
- * differently.
+ *
+ * The flow's async iterator (`FlowIterator`) needs to know that when the iteration ends early. A loop has seen every
+ * message that it received, so all its unsettled messages count as failed. A stream reads ahead, so most of its
+ * unsettled messages were never processed, and are released instead.
  */
 
 /**

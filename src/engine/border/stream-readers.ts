@@ -1,10 +1,12 @@
 /**
- * Watches how the Node stream of a flow is consumed, and tells the flow why its readers have stopped. It wraps the
- * stream's helpers, such as `map` and `forEach`, and its async iterator.
+ * Watches the code that consumes a flow as a Node stream, and tells the flow whether that code has failed or has just
+ * stopped. To do so, it wraps the stream's helpers, such as `map` and `forEach`, and its async iterator. That solves
+ * two problems:
  *
- * That is needed for two reasons. When a loop or a helper fails, Node destroys the stream with an `AbortError`, just as
- * at a shutdown. No attempt would be counted, so a poison message would repeat for ever. Also, a derived stream, such
- * as the result of `map`, notices its own end only when the next message arrives.
+ * - When a loop or a helper throws, Node destroys the stream with an `AbortError`, just as at a shutdown. The message
+ *   would be released without counting an attempt, so a poison message would repeat for ever.
+ * - When a derived stream, such as the result of `map`, is destroyed, Node stops the original stream only when the next
+ *   message arrives.
  */
 import { Readable } from 'node:stream'
 import { isAbortError } from 'abort-controller-x'

@@ -1,6 +1,6 @@
 /**
- * Builds the flow of a watcher, which observes a message or a workflow run without claiming anything. One
- * `AbortController` cancels everything that the watcher waits for when the flow ends.
+ * Builds the flow of a watcher: a stream of updates about a message or a workflow run. A watcher only observes, and
+ * claims no message. When the flow ends, one `AbortController` cancels everything that the watcher is waiting for.
  */
 
 import type { Flow } from '../../contract/api/flow.ts'

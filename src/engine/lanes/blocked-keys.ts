@@ -1,9 +1,9 @@
 /**
- * Checks whether a key that fills a step is actually delaying other keys. `KeyWatch` warns only if it is, because a
- * single tenant may use all lanes harmlessly.
+ * Checks whether a message key, such as a tenant, that occupies an operator's whole concurrency is actually delaying
+ * other keys. `key-watch.ts` warns only if it is, because a single tenant may harmlessly use all the concurrency.
  *
- * The evidence is a message of another key that waits upstream in this process, is ready in its store, or arrives late.
- * A broker cannot list its messages, so there a delay shows only when a message arrives.
+ * The evidence is a message of another key that waits upstream in this process, is ready in the store, or arrives late.
+ * A broker such as SQS cannot list its messages, so there a delay shows only when the delayed message arrives.
  */
 import { isBroker } from '../../contract/driver/features.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'

@@ -1,9 +1,9 @@
 /**
- * Counts the values that a `Dispatcher` has requested or holds, and keeps them within its capacity: the number of lanes
- * (concurrency slots) plus the prefetch.
+ * Limits how many messages an operator with a `prefetch` or a changing concurrency requests and holds. That limit, the
+ * capacity, is the number of lanes (concurrency slots) plus the prefetch. `dispatcher.ts` uses it.
  *
- * The capacity can shrink while calls of `next()` are pending, and those calls cannot be withdrawn. So this class is
- * also a throttle: consumers consult it before each claim, and claim nothing for the surplus calls.
+ * The capacity can shrink while upstream `next()` calls are pending, and those calls cannot be withdrawn. So consumers
+ * also consult this class before each claim, and claim nothing for the calls that exceed the capacity.
  */
 
 import { BehaviorSubject } from 'rxjs'

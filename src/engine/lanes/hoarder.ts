@@ -1,7 +1,7 @@
 /**
- * Detects a "hoard": a backlog that waits inside one operator of this worker, where no other worker can claim it.
- * Operators with a buffer register such a detector with their meter, so that reports can name the problem. See
- * `observe/hoard.ts`.
+ * Detects a "hoard": a backlog of claimed messages that waits in one operator's buffer, where no other worker can take
+ * them. Each operator with a buffer registers such a detector, so that the pipeline's performance report can name the
+ * problem. See `observe/hoard.ts`.
  */
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { type Hoarder, MIN_HOARD, MIN_HOARD_MS } from '../observe/hoard.ts'

@@ -1,9 +1,9 @@
 /**
- * Decides how many claimed messages a `Dispatcher` may buffer under the option `prefetch`, and which ones.
+ * Decides how many claimed messages an operator may buffer under the option `prefetch`, and which ones.
  *
  * After a crash, the store counts an attempt for every claimed message, because it cannot know which handlers had
- * started. So a message is prefetched only if it has never lost a lease, and has attempts to spare. Any other message
- * is claimed only for a free lane, as without `prefetch`.
+ * started. So a message is prefetched only if its lease has never expired, and it has attempts to spare. Any other
+ * message is claimed only when a concurrency slot is free for it, as without `prefetch`.
  */
 import { integer } from '../../contract/validation/check-options.ts'
 import { retriesOfClaim } from '../claim/attempts.ts'

@@ -1,6 +1,7 @@
 /**
- * Asks the store whether buffered messages may still start. A `WaitingRoom` uses it for messages that have waited for a
- * while, because their queue or key may have been paused since the claim, or the queue's limits may have changed.
+ * Asks the store whether claimed messages that have waited in an operator's buffer may still start. Since they were
+ * claimed, their queue or key may have been paused, or the queue's limits may have changed. The buffer
+ * (`waiting-room.ts`) asks when a message has waited for a second or more.
  */
 
 import { lacksVerb } from '../../contract/driver/whole-driver.ts'

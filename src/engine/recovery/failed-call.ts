@@ -1,6 +1,7 @@
 /**
- * Describes one failed call of a user's function: its error, and which members are still unsettled. Also has the
- * helpers that repeat a call. They are shared by `recovery.ts`, for single messages, and by `batches/batch-search.ts`.
+ * Describes one failed call of a user's function: its error, and which of its messages ("members") are still unsettled.
+ * The file also has the helpers that repeat a call. `recovery.ts` uses them for single messages, and
+ * `batches/batch-search.ts` for batches.
  */
 import { abortable } from 'abort-controller-x'
 import { isBatchError } from '../../contract/errors/batch-error.ts'

@@ -1,9 +1,9 @@
 /**
- * Remembers how many `retryInPlace` calls a message had used in one step when a `RetryAfter` released it.
+ * Remembers how many `retryInPlace` calls a message had used when a `RetryAfter` returned it to its queue.
  *
- * A message that keeps coming back continues that count. Otherwise its retries would start over in each delivery, and
- * it would never use up an attempt. A batch needs no such count, because `batches/failed-batches.ts` makes its groups
- * smaller.
+ * Such a return costs no attempt. If the count restarted in each delivery, a bad message that keeps meeting a rate
+ * limit would never run out of retries, and never become a dead letter. So a message that has come back often continues
+ * its count. A batch needs no such count, because `batches/failed-batches.ts` makes it smaller each time instead.
  */
 import { RecentMap } from '../async/recent-map.ts'
 import { indexesOf } from '../claim/place.ts'

@@ -1,11 +1,12 @@
 /**
- * Handles a failed call of a user's function: it settles the message, or arranges another call. `Calls` in
- * `../step/work.ts` creates a `Recovery` for a value when it first needs one. Start reading this folder here:
+ * Handles a failed call of a user's function: it requeues, releases or dead-letters the message, or arranges another
+ * call. `../step/work.ts` creates a `Recovery` for a message or a batch when it first needs one. Start reading this
+ * folder here:
  *
  *     a call throws ──▶ recover ──▶ decide ──▶ fail ──▶ settle ──▶ the store ──a delay, and a new claim──▶ admit ──▶ the next call
- *                                              └──work that has passed a stage waits in its lane──▶ outlast ──┘
+ *                                              └──in an outage, the message may stay claimed──────▶ outlast ──┘
  *
- *   batches/      finds the members at fault in a failed batch, and hands each back to this file
+ *   batches/      finds the messages at fault in a failed batch, and hands each back to this file
  *   cooldowns/    decides where work waits after a `RetryAfter`
  *   outages/      decides which messages wait while a service is down, and for how long
  *   symptoms/     infers from an error whether a service may be down

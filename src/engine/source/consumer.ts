@@ -1,11 +1,11 @@
 /**
- * One consumer of a queue: it claims messages, hands them to its readers, and shuts down gracefully. `Scope.start`
- * creates a consumer for each source of a flow, and `receive.ts` creates one for a single message. This file connects
- * these parts:
+ * One consumer of a queue: it claims messages, hands them downstream when `next()` is called, and shuts down
+ * gracefully. Each running source of a flow has one consumer, and so has each call of `queue.receive()`. This file
+ * wires these modules together:
  *
  *   claim-loop.ts             claims as many messages as the readers request, and sleeps in `waiter.ts` if none are ready
  *   throttles.ts              lets operators limit the claims
- *   skip-list.ts              asks the store to skip the keys for which a step has no capacity
+ *   skip-list.ts              asks the store to skip the keys for which a downstream operator has no capacity
  *   claim-calls.ts            sends the claim requests to the store
  *   inbox.ts                  decodes the granted messages, and delivers them to the readers
  *   quarantine.ts             runs a message alone if it may have crashed a worker
@@ -13,7 +13,7 @@
  *   ../claim/renewals.ts      renews the leases of held claims
  *   until.ts, drain.ts        end a source when its queue is empty
  *   stalls.ts                 warns about messages that stay unsettled
- *   source-meter.ts           measures the consumer for the sink's reports
+ *   source-meter.ts           measures the consumer for the pipeline's performance report
  *   stopping.ts               runs a shutdown: lets handlers finish, then releases the other messages
  *   ../claim/settled-work.ts  tracks the work that continues after a message was settled
  *   scope.ts                  groups all consumers of one sink

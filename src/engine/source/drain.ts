@@ -1,9 +1,9 @@
 /**
- * Stops all sources of a flow together once all their queues are empty, for the sink `drain`. Each consumer's `Until`
- * reports here when its queue is empty.
+ * Implements the end of the sink `drain`: stops all sources of a flow together, once all their queues are empty. Each
+ * consumer reports here when it finds its queue empty (see `until.ts`).
  *
- * A handler may enqueue into a queue that was already found empty. So an "empty" reply counts only if no delivery has
- * ended since its claim request was sent.
+ * A handler may enqueue into a queue that was already found empty. So an "empty" reply counts only if no message of the
+ * flow has finished since that claim request was sent. Otherwise the consumer must check its queue again.
  */
 import type { Waiter } from './waiter.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Tracks which queues a flow was asked to finish, by the option `until` or the sink `drain`, and whether it has
- * finished them. `Scope.isUnfinished` uses this to make a sink reject if a signal stops it too early.
+ * Tracks which queues a flow was asked to work off completely, by the option `until` or the sink `drain`, and whether
+ * it has done so. If a signal stops the flow before that, the sink rejects, so that the caller does not assume that the
+ * work is done. `Scope.isUnfinished` makes that check.
  */
 
 import type { SourceOptions } from '../../contract/api/queue.ts'

@@ -1,10 +1,11 @@
 /**
- * Creates the error for a flow that was stopped as a side effect, when a signal shut down the last `runWorker`. Such a
- * flow may have its own way to end, such as a `break` or a `take`. If it completed normally, the code after it would
- * assume that the work was done.
+ * Creates the error for a flow that was stopped as a side effect. When a signal shuts down the process's last
+ * `runWorker`, Millrace also stops every other source that has neither a signal nor an `until`. The program may have
+ * meant to end such a flow itself, with a `break` or a `take`. If the flow just completed, the code after it would
+ * assume that the work was done, so it throws instead.
  *
- * The program passed no signal to that flow, so it may not catch the error, which would then terminate the process. The
- * error is therefore thrown only after the other shutdowns have finished.
+ * The program probably does not catch that error, which then terminates the process. So the error is thrown only after
+ * the other shutdowns have finished.
  */
 
 import { CancelledError } from '../../contract/errors/errors.ts'

@@ -1,6 +1,7 @@
 /**
- * The set of consumers that belong to one `Scope`, with their combined summary. `repeat` and `switchMap` start a new
- * consumer in each round, so closed consumers are held only weakly, and their counts are added to a total.
+ * Keeps the set of consumers that feed one sink, loop or subscription (one `Scope`), and adds up their statistics, such
+ * as the number of acks. `repeat` and `switchMap` start a new consumer in each round, so the set could grow for ever. A
+ * closed consumer is therefore held only by a weak reference, and its statistics are added to a running total.
  */
 import type { Summary } from '../../contract/monitoring/events.ts'
 import { addUp, NOTHING_DONE } from '../observe/reporter.ts'

@@ -1,6 +1,7 @@
 /**
- * Finds the queue setting or source option that rules out `prefetch`, because claimed messages must not wait in a
- * buffer under it. The prefetch of a step uses this to turn itself off, and reports name the setting.
+ * Finds the setting, if any, that makes the option `prefetch` unsafe: `autoAck`, a `rate`, `maxClaimed`, or a very low
+ * `maxDeliveries`. Under these settings, claimed messages must not wait in a buffer. `lanes/prefetch.ts` then turns the
+ * prefetch off, and the pipeline's performance report names the setting.
  */
 import type { PrefetchObstacle } from '../../contract/monitoring/events.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'

@@ -1,17 +1,17 @@
 /**
- * Runs a message alone after it has lost its lease twice, because it may be crashing its workers. The `Inbox` sends
- * such "suspects" here.
+ * Isolates a message that may be crashing its workers. A message whose lease has expired twice is a "suspect", and runs
+ * while its consumer holds no other message. `inbox.ts` sends such messages here.
  *
- * When a message kills its process, all other messages of that process lose their leases and an attempt too, and nobody
- * can tell which one was at fault. If each suspect runs alone, only the guilty message becomes a dead letter. That
- * would be too slow for a flow with batches. There, suspects first run in groups, and run alone only after a third
- * crash or in their last attempt.
+ * When a message kills its process, all other messages of that process lose an attempt too, and nobody can tell which
+ * one was at fault. If each suspect runs alone, only the guilty message becomes a dead letter. That would be too slow
+ * for a flow with large batches. There, suspects first run in small groups, and run alone only after a third crash or
+ * in their last attempt.
  *
- * A crash affects all queues of a process, so its consumers run only one group at a time. A second group is requeued
- * without counting an attempt. If it waited in the worker, a crash would cost it an attempt.
+ * A crash affects all queues of a process, so only one suspect or group runs in a process at a time. Any other suspect
+ * is requeued without counting an attempt, because a crash would cost it an attempt if it waited in the worker.
  *
- * A call that ends without a crash clears the suspicion: see `StoreClaim.onSurvived`. Otherwise a suspect that waits
- * out an outage would empty all lanes each time it returns, for a day.
+ * A message is no longer a suspect once its handler has ended without a crash (`StoreClaim.onSurvived`). Otherwise a
+ * suspect that is retried throughout a long outage would stop all other work at each retry.
  */
 
 import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'

@@ -1,8 +1,9 @@
 /**
- * Builds the list of keys that one consumer's claim requests skip: the keys for which some downstream step has no
- * capacity (`FullKeys`).
+ * Builds the list of message keys that one consumer's claim requests ask the store to skip: the keys for which some
+ * downstream operator has no capacity (see `full-keys.ts`).
  *
- * The store sends no wake-up hint when such a key regains capacity, so this class also resumes the claim loop then.
+ * The store does not know when such a key has capacity again, and so cannot wake the consumer. This class therefore
+ * wakes the consumer's claim loop itself.
  */
 import { MAX_SKIP_KEYS } from '../../contract/settings/ceilings.ts'
 import type { ClaimContext } from '../claim/context.ts'

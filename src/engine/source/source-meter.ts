@@ -1,10 +1,10 @@
 /**
- * Measures one consumer for the sink's reports: whether its queue has a backlog, is empty, or is held back by a limit.
- * `ClaimCalls` notifies it of each claim request and reply.
+ * Measures one consumer for the pipeline's performance report: whether its queue has a backlog, is empty, or is held
+ * back by a limit. `claim-calls.ts` notifies it of each claim request and reply.
  *
- * A queue counts as empty or limited from a reply with fewer messages than requested until the next full reply, even
- * while no lane requests a message. Otherwise a handler that is always busy with small batches would look like the
- * bottleneck.
+ * When a reply has fewer messages than requested, the queue counts as empty (or limited) until the next full reply,
+ * even while the consumer requests nothing. Otherwise a handler that is always busy with small batches would be
+ * reported as the bottleneck, although it keeps up with the queue.
  */
 import type { ClaimReply } from '../../contract/driver/driver.ts'
 import type { ClaimContext } from '../claim/context.ts'

@@ -1,8 +1,9 @@
 /**
- * Makes the running splits of a pipeline emit their parts round-robin, and lets a downstream step pause a single split.
- * It is enabled by `isolateKeys` or a `bulkhead`.
+ * Makes concurrent splits take turns. A split, such as `flatMapPayload`, turns one message into many parts, for example
+ * a file into its rows. With this class, the messages that are being split emit their parts round-robin, and a
+ * downstream operator can pause the splitting of a single message. It is enabled by `isolateKeys` or a `bulkhead`.
  *
- * Without it, the first split would answer all requests of a `batch` in one go, and a small file would get only one row
+ * Without it, a large file would fill nearly all of each downstream `batch`, and a small file would get only one row
  * into each batch.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'

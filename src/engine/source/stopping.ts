@@ -5,9 +5,9 @@
  *     draining ──drainMs──▶ grace ──graceMs──▶ releasing ──the store has answered──▶ closed
  *
  * While draining, handlers continue undisturbed. Then their signals abort, and they may still settle their messages
- * during the grace period. Then the engine releases the remaining messages, and later settlements return `'stale'`.
+ * during the grace period. Then the engine releases the remaining messages, and a later `ack()` returns `'stale'`.
  *
- * Work on a message that is already settled follows other rules: see `../claim/settled-work.ts`.
+ * Work that continues after its message was acked follows other rules: see `../claim/settled-work.ts`.
  *
  * The whole shutdown has one deadline, 5 s after `drainMs` plus `graceMs`. If a claim request is answered just before
  * that deadline, the release of its messages gets only the remaining time.

@@ -1,11 +1,11 @@
 /**
- * Tracks a "tail": whatever runs downstream of a handler, either RxJS operators or a second handler. A tail gets
- * results whose messages are already acked, so a shutdown cannot release them. It can only wait for the tail, and warn
- * if it has to cut the tail off.
+ * Lets a shutdown wait for a "tail": the RxJS operators, or the second handler, that process a handler's results. The
+ * messages of those results are already acked, so a shutdown cannot return them to the queue. It can only wait for the
+ * tail to finish, and warn if it has to abort the tail.
  *
- * A flow cannot tell in advance whether a handler is upstream, because `handle()` may be called inside an RxJS
- * operator. So every handler and every sequence of RxJS operators gets a `Tail`, which becomes active when an upstream
- * handler starts.
+ * Whether a handler is upstream is not known in advance, because `handle()` may be called inside an RxJS operator. So a
+ * `Tail` is created for every handler and every run of RxJS operators. It stays inactive until an upstream handler
+ * starts.
  */
 
 import { sleep, waitAtMost } from '../../contract/runtime/clock.ts'

@@ -1,9 +1,9 @@
 /**
- * Lets a `ClaimLoop` sleep until it has a reason to claim again: a wake-up hint from the store, a poll timer, or a
- * throttle that opens.
+ * Lets a consumer's claim loop sleep until it has a reason to claim again: the store notifies it of a new message (a
+ * "hint"), a poll timer fires, or a downstream operator has capacity again.
  *
- * A hint wakes only one consumer of a queue. So a loop that was woken but does not claim must pass the hint on to
- * another consumer.
+ * A hint wakes only one consumer of a queue. So a loop that was woken but does not claim must wake another consumer, or
+ * the new message would be left waiting.
  */
 import type { Clock, Timer } from '../../contract/runtime/clock.ts'
 import type { AnyQueue } from '../store/open-queue.ts'

@@ -1,9 +1,10 @@
 /**
- * Counts the parts of one message that `setAside` has moved to another queue, and keeps their ids. A resumable split
- * stores both in its cursor.
+ * Counts the bad parts of one split message, such as the invalid rows of a file, that the option `setAside` has moved
+ * to another queue. It also keeps the ids that they got there. With `resumable`, both are saved in the progress that is
+ * stored with the message.
  *
- * A part's id depends on its index. If the split's input has changed, a bad item may run again under another index.
- * That item then reuses its former id, so that the other queue recognises it as a duplicate.
+ * A part's id depends on its position in the message. If the file is edited, the same bad row may be set aside again at
+ * another position. It then reuses its former id, so that the other queue recognises it as a duplicate.
  */
 import type { StoredSplit } from '../store/stored-cursor.ts'
 

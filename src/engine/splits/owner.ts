@@ -1,15 +1,16 @@
 /**
- * Finds a resumable split's own entry in a message's cursor, which can hold the progress of several splits. A deploy
- * may have added, removed or moved splits since the entry was stored.
+ * Matches the progress that is stored with a message to the operator that stored it. A message may pass several
+ * resumable splits (`flatMapPayload` or `mapParts` with `resumable`), and each stores its own entry. A deploy may have
+ * added, removed or moved such operators since then.
  *
- * A unique `name` identifies a split. But a message can pass several `mapParts` with the same name, for example if none
- * has the option. So an entry also lists the code hashes of all splits with that name, and its own position in that
- * list:
+ * A unique `name` option identifies the operator. But several `mapParts` can have the same name, for example the
+ * default name. So an entry also lists a hash of the code of each operator with that name (`among`), and its own
+ * position in that list (`at`):
  *
  *     { "name": "mapParts", "among": [81, 52], "at": 0 }
  *
- * Any bug fix changes a hash, so the position is still trusted if one hash differs. If several differ, or the list has
- * another length, only an identical hash counts.
+ * Any bug fix changes a hash, so the position is still trusted if only one hash differs. If several differ, or the list
+ * has another length, an operator takes only the entry with its own hash.
  */
 import type { AnyDelivery } from '../delivery/delivery.ts'
 import type { SplitCode } from '../source/scope-state.ts'

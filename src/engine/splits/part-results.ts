@@ -1,6 +1,7 @@
 /**
- * Collects the results of a message's parts, so that `Parts` can ack the message with them. Results are collected only
- * if a requester or the option `storeResult` wants them.
+ * Collects the handler's results for the parts of a split message, such as the rows of a file, so that the message can
+ * be acked with an array of them. Results are collected only if a requester waits for the reply, or the option
+ * `storeResult` is set.
  *
  * Their size is added up as they arrive. Once it exceeds what the store accepts, they are dropped, so that they cannot
  * fill the memory.

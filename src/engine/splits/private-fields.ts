@@ -1,6 +1,7 @@
 /**
- * Reads the `#private` fields of a split's item through their getters. Fingerprints and set-aside items need them,
- * because all instances of such a class would otherwise look alike.
+ * Reads the `#private` fields of a class instance through its getters. It is used for the items, such as rows, into
+ * which `flatMapPayload` or `mapParts` splits a message, when they are hashed or converted to JSON. Without these
+ * fields, all instances of such a class would look alike.
  */
 import { isDate } from 'node:util/types'
 import { PRIVATE_ACCESS } from '../step/payloads/fields.ts'

@@ -1,9 +1,9 @@
 /**
- * Detects a split that reuses one object for several items, as in `yield chunk; chunk.length = 0`. Parts that are still
- * in flight would lose their rows.
+ * Detects that the user's generator in `flatMapPayload` or `mapParts` reuses one object for several items, as in
+ * `yield chunk; chunk.length = 0`. An earlier chunk that is still being processed would lose its rows.
  *
- * Once that is detected, `split.ts` restarts the message, and gives each part a copy. Other splits pay for no copies,
- * and their items keep their identity.
+ * Once that is detected, `split.ts` restarts the message, and copies each item of that generator from then on. The
+ * items of other generators are not copied, so they cost nothing extra, and keep their identity.
  */
 import { hasSameFields, isPlain } from '../step/payloads/fields.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Iterates over the items that a split's function has returned, for `split.ts`. It reads only as fast as the downstream
- * operators take the parts, and closes the iterator when no more parts are wanted.
+ * Iterates over the items, such as rows, that the user's function of `flatMapPayload` or `mapParts` has returned.
+ * `split.ts` emits each item downstream. The iteration runs only as fast as the downstream operators take the items,
+ * and the iterator is closed when no more are wanted, for example after a failure.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 import { isThenable } from '../async/thenable.ts'

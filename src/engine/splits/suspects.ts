@@ -1,8 +1,10 @@
 /**
- * Distinguishes a bad part from an outage, for `setAside` without a `when` function.
+ * Decides whether a failing part of a split message, such as one row of a file, is itself bad, or has only met an
+ * outage. The option `setAside` needs that decision if it has no `when` function.
  *
- * A failed call is *overtaken* when a later call of the same step succeeds, which shows that the step's service was up.
- * On the last attempt of a message, a failed part becomes a *suspect*, and the split continues:
+ * A failed call is *overtaken* when a later call of the same operator succeeds, which shows that the service was up. On
+ * the last attempt of a message, a failed part does not fail the message, but becomes a *suspect* while the other parts
+ * continue:
  *
  *     fails ──▶ waits ──is overtaken──▶ runs again ──succeeds──▶ done
  *                 ▲                         │
@@ -11,8 +13,9 @@
  * When no other part is left, the suspects run again without waiting, but only if each of them has been overtaken at
  * least once.
  *
- * In an outage, no call overtakes the suspects, so their message fails. A resumable split may have finished all later
- * parts in earlier attempts, so its cursor stores the indexes of the overtaken parts.
+ * In an outage, no call overtakes the suspects, so their message fails. With the option `resumable`, the later parts
+ * may all have finished in earlier attempts, so that none is left to overtake a suspect. The indexes of the overtaken
+ * parts are therefore stored with the message.
  */
 import type { PartCall, PartFailure } from '../claim/part-claim.ts'
 

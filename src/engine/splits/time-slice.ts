@@ -1,11 +1,14 @@
 /**
- * Lets a long resumable split give up its concurrency slot when all slots of its step are busy and other messages wait in the store.
+ * Keeps long messages from starving other keys in a `flatMapPayload` or `mapParts` with `resumable`. A message that has
+ * been splitting for a while gives up its concurrency slot, if all slots are busy and other messages wait in the store.
+ * How it does so depends on what the user's function has returned:
  *
- * - A split that has just yielded a checkpoint stops reading. Its open parts finish, and its message is released without losing an attempt.
- * - An array holds no file or connection, so it lends its slot to another key, and continues.
- * - Any other split keeps its slot, because its next delivery would have to read the finished rows again.
+ * - An iterator that has just yielded a checkpoint (a position from which it can resume) is closed. The rows that it
+ *   has emitted finish, and the message is released without losing an attempt.
+ * - An array holds no file or connection, so the message lends its slot to another key, and continues.
+ * - Any other iterator keeps the slot, because the next delivery would have to read the finished rows again.
  *
- * Decision 0089 has the reasons.
+ * Decision 0089 in `docs/decisions` has the reasons.
  */
 import type { QueueStats } from '../../contract/driver/driver.ts'
 import type { AnyDelivery } from '../delivery/delivery.ts'

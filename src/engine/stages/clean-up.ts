@@ -1,6 +1,6 @@
 /**
- * Runs the user's `cleanUp` function of a stage or a split. An error from it is only reported. It does not fail the
- * message, whose work has already ended.
+ * Runs the `cleanUp` function that a user has passed to an operator such as `mapPayload` or `flatMapPayload`. If that
+ * function throws, the error is only reported. The message does not fail, because the work on it has already ended.
  */
 
 import { HandlerTimeoutError } from '../../contract/errors/errors.ts'

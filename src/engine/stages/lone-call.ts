@@ -1,7 +1,8 @@
 /**
- * Runs the function of a `filter`, or of a `mapPayload` without options. These calls go through `Calls`
- * (`engine/step/work.ts`) like all others. But they have no lanes (concurrency slots) of their own, may be synchronous,
- * and pass an ordinary failure downstream for the failure policies to handle.
+ * Runs the user's function of a `filter`, or of a `mapPayload` without options. These calls share the handling of
+ * cooldowns and outages with all other calls (`Calls` in `../step/work.ts`), but differ in three ways. They have no
+ * concurrency limit of their own. They may be synchronous. And an ordinary error travels downstream with its message,
+ * where failure policies such as `retryLater` handle it.
  */
 
 import { isolate } from '../../contract/runtime/background.ts'

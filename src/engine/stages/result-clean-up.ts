@@ -1,6 +1,7 @@
 /**
- * Schedules the `cleanUp` of a stage's result for the time when nothing can use that result any more: after its claim
- * has ended, and all user code that works on the claim has ended too.
+ * Schedules the user's `cleanUp` for a result that an operator such as `mapPayload` has produced, for example a
+ * temporary file. The clean-up runs when nothing can use the result any more: the message's claim has ended, and so has
+ * all user code that works on that message.
  */
 
 import type { HeldClaim } from '../claim/held-claim.ts'

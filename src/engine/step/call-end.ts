@@ -1,7 +1,8 @@
 /**
- * Classifies how a call of a user's function has ended: succeeded, postponed, failed, refused or cancelled. Reports,
- * `isolateKeys`, `adaptive`, `outlastOutages` and `circuitBreaker` all use this one classification, so that they cannot
- * disagree about a call.
+ * Classifies how one call of a user's function has ended: it succeeded, failed, was cancelled, threw a `RetryAfter`
+ * ("refused"), or requeued its message without using an attempt ("postponed"). The performance report, `isolateKeys`,
+ * `adaptive`, `outlastOutages` and `circuitBreaker` all use this one classification, so that they cannot disagree about
+ * a call.
  */
 
 import { isBatchError } from '../../contract/errors/batch-error.ts'

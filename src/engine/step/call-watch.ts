@@ -1,7 +1,7 @@
 /**
- * Notifies the sink's reports, `outlastOutages` and a step's `CallObserver`s when a call of the user's function begins,
- * and how it ends. `Calls` in `work.ts` creates one `CallWatch` for each value, which covers all repeated calls for
- * that value.
+ * Announces the start and the end of each call of a user's function to the features that measure calls, such as the
+ * performance report, `outlastOutages` and `isolateKeys`. `work.ts` creates one `CallWatch` for each message or batch
+ * that an operator works on. That watch also covers any repeated calls for the same message or batch.
  */
 import type { Deliveries } from '../delivery/delivery.ts'
 import type { LaneTimer } from '../observe/meter.ts'

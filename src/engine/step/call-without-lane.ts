@@ -1,10 +1,10 @@
 /**
- * Tracks one call of an async function that has no lanes (concurrency slots) of its own: a `filter`, a `mapPayload`
- * without options, or the `by` of a `batch`.
+ * Tracks one call of a user's async function in an operator that has no concurrency of its own: a `filter`, a
+ * `mapPayload` without options, or the `by` of a `batch`.
  *
- * A shutdown releases the message of such a call at once, which aborts the call. But a message that is already settled
- * is never delivered again. So the call counts as running work, which a shutdown waits for, until it ends or its signal
- * aborts.
+ * At a shutdown, the message of such a call is normally released at once, which aborts the call. That is impossible if
+ * the message is already acked, as under `autoAck`, and the message would be lost. So this class registers the call as
+ * running work, and a shutdown waits until the call ends or its signal aborts.
  */
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { Listener } from '../claim/listener.ts'

@@ -1,6 +1,6 @@
 /**
- * Records one call in the meter of its step: its successes, failures, repeats and duration. `CallWatch` uses it while
- * the sink collects reports.
+ * Records one call of a user's function for the pipeline's performance report: how long it took, and how many of its
+ * messages succeeded, failed or were repeats. `call-watch.ts` uses it only while such reports are enabled.
  */
 
 import { cooldownMsOf } from '../../contract/errors/cooldown.ts'

@@ -1,7 +1,7 @@
 /**
- * Settles the deliveries of one value (a message or a batch) after a call, unless the user's function has settled them
- * itself. Then waits for the store's confirmation, and reports how each delivery has ended. Each `Work` has one
- * `Endings`.
+ * Settles (acks, fails or releases) the messages of one call after the user's function has ended, unless that function
+ * has settled them itself. Then waits for the store's confirmation, and reports each message's outcome to the operator.
+ * `work.ts` creates one `Endings` for each message or batch.
  */
 import type { SettledAs } from '../../contract/monitoring/events.ts'
 import { SETTLED } from '../claim/commands.ts'

@@ -1,6 +1,7 @@
 /**
- * Lists the "gates" that can delay a call of a user's function: a `RetryAfter` cooldown, and a `rateLimit`.
- * `Calls.attempt` checks them in this order before each call, and starts over after each wait.
+ * Lists the checks ("gates") that can delay a call of a user's function: first the cooldown after a `RetryAfter`, and
+ * then a `rateLimit`. `Calls.attempt` in `work.ts` runs them in this order before each call. After a wait it starts
+ * again from the first check, because a new cooldown may have begun meanwhile.
  */
 import type { Deliveries } from '../delivery/delivery.ts'
 import type { Step } from './step.ts'

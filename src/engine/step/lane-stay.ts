@@ -1,7 +1,8 @@
 /**
- * Occupies a lane (concurrency slot) while a step works on one value. Frees the lane when the work ends, or earlier if
- * the engine stops waiting for the function, for example because it hangs or outlasts a shutdown.
- * `../claim/handlers.ts` lists those reasons. Each `Work` has one `LaneStay`.
+ * Keeps a lane (concurrency slot) occupied while a user's function works on one message or batch. It frees the lane
+ * when the work ends, or earlier if the engine stops waiting for the function, for example because the function hangs
+ * or outlasts a shutdown. `../claim/handlers.ts` lists those reasons. `work.ts` creates one `LaneStay` for each message
+ * or batch.
  */
 
 import type { GiveUp, Why } from '../claim/handlers.ts'

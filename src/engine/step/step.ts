@@ -1,6 +1,7 @@
 /**
- * The state that all calls of one step (a stage or a handler) share while its pipeline runs: cooldowns, failed batches,
- * observers and the like. The state of a single value is in `work.ts`.
+ * Defines `Step`: the state of one operator that calls a user's function, such as a `mergeMap` or a `mapPayload`. All
+ * calls of that operator share this state while its pipeline runs, for example the `RetryAfter` cooldowns and the
+ * memory of failed batches. The state for a single message is in `work.ts`.
  */
 
 import { RecentMap } from '../async/recent-map.ts'

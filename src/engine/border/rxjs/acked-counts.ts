@@ -1,6 +1,7 @@
 /**
- * Counts the acked messages that have entered one RxJS operator (a `Box`) and have not come out, for example in a
- * `delay` under `autoAck`. A shutdown cannot release such messages, so it uses these counts to wait for them.
+ * Counts the already acked messages that are still inside one RxJS operator. For example, `autoAck` acks a message when
+ * it is claimed, and the message may then wait in a `delay`. A shutdown cannot return an acked message to its queue, so
+ * it uses these counts to wait until the messages have come out. The `Box` that tracks the operator owns the counts.
  */
 
 import { AckedBuffer } from '../../claim/acked-buffer.ts'

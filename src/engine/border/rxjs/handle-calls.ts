@@ -1,9 +1,10 @@
 /**
- * Counts the running calls of `handle` on the messages of one source, for `Offers`. It also detects an operator that
- * cancels one call to start the next, as `switchMap` does.
+ * Counts the running calls of `handle` on the messages of one source, as in RxJS's `mergeMap(handle(fn))`. `offers.ts`
+ * uses the count to decide how many messages to push into that operator.
  *
- * The cancelled message would be released, be delivered again, and cancel the next message, for ever. So after the
- * first such switch, the source emits only one message at a time.
+ * It also detects an operator that cancels one call to start the next, as `switchMap` does. The cancelled message would
+ * be released, be delivered again, and then cancel the other message's call, for ever. So after the first such switch,
+ * the source emits only one message at a time.
  */
 import type { Reporter } from '../../observe/reporter.ts'
 

@@ -1,7 +1,8 @@
 /**
- * Finds what the RxJS operators in one `Box` are waiting for: a promise, an inner Observable, or any other subscription
- * that a value has started. It looks at the subscriptions that RxJS has attached to their subscribers. The box uses
- * this to tell whether it still holds a value.
+ * Finds out whether an RxJS operator is still waiting for something that a value has started, such as a promise, a
+ * timer or an inner Observable. RxJS has no API for that, so this file inspects the child subscriptions of the
+ * operator's subscribers. `Box`, which tracks one operator from the outside, uses the answer to tell whether the
+ * operator still holds a value.
  */
 import type { Subscription } from 'rxjs'
 import { isSubscriber } from '../../async/subscriber.ts'

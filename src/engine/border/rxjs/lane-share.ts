@@ -1,10 +1,11 @@
 /**
- * Divides the lanes (concurrency slots) downstream of an RxJS operator among the sources upstream of it, for example
- * the sources of an `rx.merge`. Each source registers one `LaneShare` as its throttle.
+ * Keeps several sources that RxJS merges from claiming more messages than the downstream step has lanes (concurrency
+ * slots). Say `rx.merge(a, b)` feeds a handler with 8 lanes. Each source requests 8 messages, because the other queue
+ * may be empty, so together they could claim 16.
  *
- * Each source requests a message for every free lane, because the other queues may be empty, and it cannot withdraw a
- * request. So this throttle lets the sources together claim only as many messages as there are lanes. A source may
- * claim one more whenever work has begun on all its messages. Otherwise a busy source would starve the others.
+ * Each source therefore consults its own `LaneShare` before it claims, and all sources together claim only as many
+ * messages as there are lanes. There is one exception, so that a busy source cannot starve the others: a source may
+ * claim one more message if none of its messages is waiting for a lane.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { Outlet } from '../../source/border.ts'

@@ -1,10 +1,12 @@
 /**
- * Applies backpressure from the buffer of RxJS's `concatMap`, or of its `mergeMap` with a concurrency limit. The values in that buffer
- * belong to acked messages, so a shutdown loses those that the operator cannot process in time. Each buffered value therefore
- * occupies one lane of the handler upstream.
+ * Pauses a handler while its results pile up in a downstream RxJS `concatMap`, or in an RxJS `mergeMap` with a
+ * concurrency limit. The messages of those results are already acked, so a shutdown would lose any result that the
+ * operator cannot process in time. Each buffered result therefore blocks one of the handler's lanes (concurrency
+ * slots).
  *
- * The buffer is a local variable of RxJS. But the operator creates one inner subscriber for each call. So the buffer holds the values
- * that have entered the operator, minus those subscribers.
+ * RxJS keeps that buffer in a local variable, so its size must be inferred. The operator creates one inner subscriber
+ * for each value that it starts to process. The size is thus the number of values that have entered, minus the number
+ * of inner subscribers created.
  */
 import type { Timer } from '../../../contract/runtime/clock.ts'
 import { Fifo } from '../../async/fifo.ts'

@@ -1,6 +1,7 @@
 /**
- * Tracks one *offer*: a delivery or a batch that `Offers` has pushed into an RxJS operator. It records which operators
- * currently hold it. The offer stays claimed until it is settled, or until those operators end.
+ * Tracks one *offer*: a claimed message, or a batch of them, that a source has pushed into an RxJS operator. It records
+ * which operators currently hold the message, so that `offers.ts` can tell whether the message is still on its way or
+ * was dropped. The message stays claimed until it is settled, or until those operators end.
  */
 
 import type { Reader } from '../../async/reader.ts'

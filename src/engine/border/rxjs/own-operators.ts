@@ -4,10 +4,13 @@
  *
  *     new Observable((output) => source.subscribe({ next, error, complete }))      the observer becomes the *input*
  *
- * RxJS does not link the two, and an independent pipeline subscribes in the same way. If the operator got the flow from
- * `pipe`, the subscription is certainly its input. If the operator was called directly, the subscription is only a
- * *candidate*, and starts when the enclosing `subscribe` has returned. It counts as the input if the Observable then
- * has a teardown, and no other flow feeds that Observable.
+ * RxJS does not link the two subscribers, and an unrelated pipeline that starts inside `new Observable` subscribes in
+ * the same way. There are two cases:
+ *
+ * - The operator was applied with `flow.pipe(operator)`. A subscription to that flow is then certainly its input.
+ * - The operator was called directly, as in `operator(flow)`. The subscription is then only a *candidate*, and the flow
+ *   does not start until the enclosing `subscribe` has returned. The candidate is accepted as the input if the new
+ *   Observable has a teardown by then, and no other flow feeds that Observable.
  */
 
 import { isObservable, Observable, type Observer, type Subscriber, type Subscription } from 'rxjs'

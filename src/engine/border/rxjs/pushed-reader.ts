@@ -1,9 +1,9 @@
 /**
- * Adapts an Observable to a `Reader`, so that lanes or a loop can pull its values. Pushed values are buffered until
- * `next()` is called. `asFlow` creates it.
+ * Lets Millrace pull values from an Observable, as from an async iterator. The values that the Observable pushes are
+ * buffered until a handler or a loop calls `next()`. `asFlow` creates this reader.
  *
- * The reader is also the `Outlet` that shows the number of pending `next()` calls to the sources upstream of the
- * Observable, so that they claim no more than that.
+ * The reader also exposes its number of pending `next()` calls, through the interface `Outlet`. Queue sources upstream
+ * of the Observable read that number, so that they claim only as many messages as are requested.
  */
 
 import { isObservable, Subscriber, Subscription } from 'rxjs'

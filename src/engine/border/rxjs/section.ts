@@ -1,10 +1,10 @@
 /**
- * A *section* is the sequence of RxJS operators between some flows and their next reader: a step, a loop, a sink or a
- * subscriber. It consists of one `Box` for each operator, and tells a shutdown whether they still hold results.
+ * Tracks a *section*: a run of consecutive RxJS operators between Millrace's flows and the code that reads the
+ * operators' output (a handler, a loop, a sink or a subscriber). A shutdown asks the section whether its operators
+ * still hold results.
  *
- * It also tracks errors. If an operator fails while it receives a delivery, it has thrown for that message. That counts
- * as a failed attempt only if the error passes through this section and all later ones without being caught, for
- * example by `retry`.
+ * The section also attributes errors to messages. If an operator throws while it receives a message, that message is
+ * taken as the cause. The message loses an attempt only if no downstream operator, such as `retry`, catches the error.
  */
 
 import { isAbortError } from 'abort-controller-x'

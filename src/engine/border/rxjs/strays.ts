@@ -1,9 +1,10 @@
 /**
- * Shuts down a *stray* flow: a flow that feeds a sink through a hand-written operator, although `own-operators.ts`
- * could not find that sink.
+ * Shuts down a *stray* flow: a flow that feeds a sink through a hand-written RxJS operator, where Millrace has failed
+ * to detect that connection (see `own-operators.ts`).
  *
- * A stray looks like an independent pipeline until the sink's unsubscribe reaches it. By then it is too late to drain
- * gracefully, so a shutdown warns. The sink still waits until the stray holds no more claims.
+ * The sink does not know the stray, so its shutdown reaches the stray only at the very end, as an unsubscribe. It is
+ * then too late to let the stray's handlers finish gracefully, so Millrace warns. The sink still waits until the stray
+ * holds no more claimed messages.
  */
 import type { Reader } from '../../async/reader.ts'
 import { onAbort } from '../../async/signals.ts'

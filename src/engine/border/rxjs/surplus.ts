@@ -1,9 +1,10 @@
 /**
- * Holds the messages that a source has claimed in the expectation that an RxJS operator has capacity for them (see
- * `width.ts`), but has not pushed into it yet. `Offers` releases them if the operator turns out to be full.
+ * Buffers the messages that a source has claimed speculatively for an RxJS operator whose concurrency is unknown, such
+ * as `mergeMap(handle(fn), 8)`. `width.ts` estimates that concurrency. If the operator turns out to be full,
+ * `offers.ts` releases the buffered messages.
  *
- * A pending `next()` cannot be withdrawn, so this class is also a throttle that keeps the source from claiming them
- * again.
+ * The source would claim a released message again at once, because its pending `next()` calls cannot be withdrawn. So
+ * this class also acts as a throttle, which the source consults before each claim.
  */
 import { Fifo } from '../../async/fifo.ts'
 import type { ClaimContext } from '../../claim/context.ts'

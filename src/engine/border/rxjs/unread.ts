@@ -1,7 +1,9 @@
 /**
- * Counts the unread values in a `PushedReader`, and decides when a slow loop should pause the upstream handler. Only
- * results and deliveries count. Other values, such as those of a merged `Subject` or the empty arrays of `bufferTime`,
- * arrive regardless, and would starve the handler.
+ * Counts the values that RxJS operators have emitted and a `for await` loop has not read yet. From that, it decides
+ * when a handler upstream of those operators must pause. `PushedReader` owns the buffer itself.
+ *
+ * Only messages and the handler's results count. Other values, such as those of a merged `Subject` or the empty arrays
+ * of `bufferTime`, keep arriving while the handler is paused. If they counted, the handler might never resume.
  */
 import { Fifo } from '../../async/fifo.ts'
 

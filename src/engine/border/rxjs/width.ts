@@ -1,9 +1,10 @@
 /**
- * Estimates the *width* of an RxJS operator: how many messages it takes at once, either as concurrent calls of `handle`
- * or as one array of a buffer. RxJS does not reveal that number, and `Offers` needs it to claim enough messages.
+ * Estimates the *width* of an RxJS operator: how many messages it takes at once, such as 8 for
+ * `mergeMap(handle(fn), 8)`, or the size of the arrays of `bufferTime`. RxJS does not reveal that number, and the
+ * source needs it to claim enough messages (see `offers.ts`).
  *
- * The width doubles while the operator uses all of it. When the operator is full, the width drops to the number that it
- * has taken.
+ * The estimate doubles for as long as the operator takes every message at once. When a message has to wait, the
+ * estimate drops to the number of messages that the operator has taken.
  */
 export class Width {
   value = 1

@@ -1,10 +1,11 @@
 /**
- * Distinguishes running work from an endless stream inside RxJS operators, so that a shutdown waits for the work and
- * completes the stream.
+ * Distinguishes running work from an endless stream inside RxJS operators. A shutdown must wait for the work, such as
+ * the promise in `concatMap(save)`. It must not wait for the endless stream, such as a merged `interval`, and completes
+ * that stream instead.
  *
- * From outside, a slow save and a merged heartbeat look alike, because both delay the completion. But the heartbeat
- * belongs to the *wiring*: the subscribers that were created when the pipeline first subscribed. Any later subscriber
- * was created for a value, like that of the promise in `concatMap(save)`.
+ * Both delay the pipeline's completion, so they are told apart by when their subscriber was created. The subscribers
+ * that were created when the pipeline first subscribed are called the *wiring*, and the `interval` is among them. Any
+ * later subscriber was created for a value, and so counts as work.
  */
 import type { Subscription } from 'rxjs'
 import { isSubscriber } from '../../async/subscriber.ts'

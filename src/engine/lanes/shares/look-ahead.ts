@@ -2,9 +2,9 @@
  * Limits the number and the total size of the deliveries that an operator buffers while their keys are busy. That
  * buffer is the "look-ahead", because it lets the operator read past busy keys to reach other keys.
  *
- * A full look-ahead blocks all keys, and the parts of one large file would fill it at once. So each split has its own
- * flow-control window, like a stream in HTTP/2: the split pauses while too many of its parts wait, and the other splits
- * continue.
+ * A full look-ahead blocks all keys. When one message is split into many parts, such as a file into rows, those parts
+ * would fill it at once. So each split message has its own flow-control window, like a stream in HTTP/2: its splitting
+ * pauses while too many of its parts wait, and the splitting of other messages continues.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'

@@ -1,7 +1,7 @@
 /**
- * Handles a failed call of a batch. It finds the members that are at fault, so that only they lose an attempt, and
- * hands each of them back to `../recovery.ts`, which calls this class. Decision 0056 in `docs/decisions` has the
- * reasons.
+ * Handles a failed call for a batch. It searches for the members (the messages of the batch) that are at fault, so that
+ * only they lose an attempt. `../recovery.ts` calls this class, and then retries or fails each such message as if it
+ * had failed alone. Decision 0056 in `docs/decisions` has the reasons.
  *
  *     if the call                               then the search
  *     threw a `RetryAfter`                      lets all members wait

@@ -1,11 +1,12 @@
 /**
- * Remembers the members of one step's failed batches, so that the search for a bad member does not start over when the
- * members are delivered again. `Work.run` asks it to `divide` each batch before the first call.
+ * Remembers which messages were in an operator's failed batches, so that the search for the bad message
+ * (`batch-search.ts`) does not start over when they are delivered again. Before the first call for each batch, `divide`
+ * may cut the batch into groups:
  *
- * - Once a member has failed on its own, retries are called separately from new members. Otherwise a bad member would
- *   fail a new batch at each of its attempts.
- * - Members that were released in the middle of a search, for example after a `RetryAfter`, run in groups of half the
- *   size. Otherwise a search under a tight quota would never end.
+ * - Once some message has failed on its own, retried messages are called separately from new ones. Otherwise a bad
+ *   message would fail a new batch at each of its attempts.
+ * - Messages that were released in the middle of a search, for example after a `RetryAfter`, run in groups of half the
+ *   failed size. Otherwise a search that a tight rate limit keeps interrupting would never end.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import { without } from '../../async/without.ts'

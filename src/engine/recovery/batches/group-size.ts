@@ -1,7 +1,7 @@
 /**
- * Chooses the size of the next group while `BatchSearch` looks for the bad members of a failed batch. A group is a
- * quarter of the failed call, but no larger than the usual distance between two bad members, because a larger group
- * would probably fail too.
+ * After a batch has failed, `batch-search.ts` finds its bad messages by calling the function again for smaller groups.
+ * This file chooses the size of the next group: a quarter of the call that failed, but no more than the usual distance
+ * between two bad messages, because a larger group would probably fail too.
  *
  * In a batch of 1,000 rows, one bad row costs about 20 calls, ten bad rows cost 130, and 1,000 bad rows cost 1,005.
  */

@@ -2,8 +2,9 @@ import { isMap } from 'node:util/types'
 import type { AnyDelivery } from '../../delivery/delivery.ts'
 
 /**
- * The errors of individual members of a batch. A stage throws this map if its function has returned errors for some
- * members and results for the others. `BatchSearch` then fails only the members in the map.
+ * Maps the failed messages of a batch to their errors. An operator throws this map internally if the user's function
+ * has returned errors for some messages and results for the others. `BatchSearch` then fails only the messages in the
+ * map.
  */
 export class MemberErrors extends Map<AnyDelivery, unknown> {}
 

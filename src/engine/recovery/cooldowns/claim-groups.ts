@@ -1,7 +1,7 @@
 /**
- * Applies a cooldown to the messages that one consumer has already claimed. After a `RetryAfter`, the store stops
- * granting the messages of that key or queue. But it cannot hold back messages that are already claimed, or are in a
- * reply in flight, so this class tracks those. `ConsumerCooldowns` owns it.
+ * Applies the cooldown (pause) after a `RetryAfter` to the messages that one consumer has already claimed. During a
+ * cooldown, the store grants no messages of the affected key or queue. But the store cannot hold back messages that are
+ * already claimed, or whose claim reply is in flight, so this class tracks those. Each consumer has one instance.
  */
 import { hasKeyQueues } from '../../../contract/settings/settings-checks.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'

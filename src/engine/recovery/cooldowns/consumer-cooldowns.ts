@@ -1,6 +1,7 @@
 /**
- * The entry point for everything that one consumer does about `RetryAfter` cooldowns. Its claims report their events
- * here, so that they need not know the rules. Each `Workload` has one instance, which delegates to these files:
+ * The entry point for everything that one consumer does about cooldowns: the pauses of a key or a queue that a
+ * `RetryAfter` starts. Each claimed message reports here when it arrives, is released or ends. Each consumer has one
+ * instance, which delegates to these files:
  *
  *   claim-groups.ts   blocks the messages that were claimed before the store knew of the cooldown
  *   followers.ts      also releases later messages, if the pipeline must keep their order

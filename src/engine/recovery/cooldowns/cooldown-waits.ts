@@ -1,6 +1,6 @@
 /**
- * Keeps the timers of one step's `RetryAfter` cooldowns, and the calls that wait for them. `StepCooldowns` uses it, and
- * `rules.ts` decides which calls wait.
+ * Keeps the timers of one operator's cooldowns (the pauses that a `RetryAfter` starts), and the calls that wait for
+ * them. `step-cooldowns.ts` uses it, and `rules.ts` decides which calls wait.
  *
  * Each key's cooldown has its own timer and its own list of waiting calls, so its end costs nothing for the other keys.
  */

@@ -1,10 +1,10 @@
 /**
- * Keeps the order of an `ordered` stage when a `RetryAfter` releases one of its messages. The later messages of the
- * same key, or of the queue, are its *followers*: they are released too, even if they already have a result. A follower
- * whose call is in flight is released when that call ends.
+ * Keeps messages in order when a `RetryAfter` returns one of them to its queue from an operator with `ordered`. The
+ * later claimed messages of the same key, or of the queue, are that message's *followers*. They are released too, even
+ * if they already have a result. A follower whose call is running is released when that call ends.
  *
- * Until the store has confirmed the release of all followers, the consumer claims only while the store still blocks
- * their key. Otherwise a short cooldown could end first, and the store would grant the other messages out of order.
+ * Until the store has confirmed all these releases, a new claim could get later messages ahead of the followers. So the
+ * consumer claims during that time only if the store's cooldown still blocks their key.
  */
 import { isBroker } from '../../../contract/driver/features.ts'
 import { RecentMap } from '../../async/recent-map.ts'

@@ -1,9 +1,9 @@
 /**
- * Tracks the messages and parts of one consumer that stay claimed while they wait for a service, either in a lane or in
- * a `rateLimit`. `wait.ts` registers them.
+ * Tracks the messages that one consumer keeps claimed while they wait out a cooldown, a rate limit or an outage.
+ * `wait.ts` registers each wait with its expected end.
  *
- * When a shutdown begins, the waits that would outlast its `drainMs` are ended at once, because waiting for them would
- * be pointless.
+ * When a shutdown begins, a message whose wait would outlast `drainMs` is released at once, because it could not be
+ * processed in time anyway.
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 

@@ -1,14 +1,14 @@
 /**
- * The extra `RetryAfter` rules of an ordered stage. Say the service refuses message 1, while 2 and 3 succeed. Releasing
- * 1 *wastes* the results of 2 and 3, because they must be released too (`followers.ts`). Keeping 1 in its lane
- * (concurrency slot) instead blocks all other keys.
+ * The extra `RetryAfter` rules for an operator that keeps its results in order, such as `mapPayload` with `ordered`.
+ * Say message 1 gets a `RetryAfter`, while 2 and 3 succeed. Releasing 1 *wastes* the results of 2 and 3, because they
+ * must be released too (`followers.ts`). Keeping 1 in its lane (concurrency slot) instead blocks all other keys.
  *
- * By default the message is released, as in any step. These four rules are added to those of `rules.ts`:
+ * By default the message is released, as in any operator. These four rules are added to those of `rules.ts`:
  *
- *   staysForGood          a key that has wasted results waits in its lane, unless that would block a healthy key
+ *   staysForGood          if releases have wasted this key's results before, wait in the lane, unless that blocks a healthy key
  *   staysForLaterCall     the release is postponed while a later call of the key is running
  *   leavesWithFollowers   the release happens when those later calls have ended
- *   mustSpareQuota        a key that has wasted results runs fewer calls at once
+ *   mustSpareQuota        if releases have wasted this key's results before, run fewer of its calls at once
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'

@@ -1,6 +1,7 @@
 /**
- * Finds the `rateLimit` operators that apply to a call: those between the call's step and the previous step. A
- * `RetryAfter` from that call may put them into a cooldown.
+ * Finds the `rateLimit` operators that apply to a call of a user's function: those that the message has passed since
+ * the previous stage (an operator with its own concurrency), or else since its source. If the call throws a
+ * `RetryAfter`, these are the limits that may be paused.
  */
 
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'

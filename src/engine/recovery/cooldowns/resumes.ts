@@ -1,9 +1,8 @@
 /**
- * Lets `queue.resume({ key })` also end the cooldown of a `rateLimit`, if one `RetryAfter` has started a cooldown in
- * both the queue and the limit.
- *
- * The store sends no notification of a resume. So the consumer that started the two cooldowns polls the store for as
- * long as they last.
+ * Lets `queue.resume({ key })` also end the pause of a `rateLimit`. One `RetryAfter` can pause a key twice: in the
+ * store, and in a `rateLimit` of this process. `resume` ends only the pause in the store, and the store sends no
+ * notification of that. So the consumer polls the store while both pauses last, and ends the limit's pause when the
+ * store's is gone.
  */
 
 import { lacksVerb } from '../../../contract/driver/whole-driver.ts'

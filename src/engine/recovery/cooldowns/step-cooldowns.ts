@@ -1,7 +1,7 @@
 /**
- * Applies the `RetryAfter` rules of `rules.ts` to one stage, handler or filter. While one call waits in its lane
- * (concurrency slot), the step starts no other call for the same key or queue. Other steps continue. Each `Step` has
- * one instance.
+ * Applies the `RetryAfter` rules of `rules.ts` to one step: an operator that calls a user's function, such as
+ * `mergeMap` or `filter`. While one call waits out a `RetryAfter` in its lane (concurrency slot), that step starts no
+ * other call for the same key or queue. The pipeline's other steps continue.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'

@@ -1,7 +1,8 @@
 /**
- * Tracks the streaks of `RetryAfter` errors in one step: the refusals since the last success. A single refusal cannot
- * show that an account has run out of credit, or that a quota applies to all keys, but a streak can. `refusal.ts` uses
- * streaks to lengthen guessed waits, to pause shared limits, and to warn.
+ * Tracks streaks of `RetryAfter` errors in one operator: the errors since the last success. A single `RetryAfter`
+ * cannot show that an account has run out of credit, or that a quota applies to all keys, but a streak can.
+ * `refusal.ts` uses a streak to wait longer if the service names no delay, to pause the rate limits that all workers
+ * share, and to warn.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'

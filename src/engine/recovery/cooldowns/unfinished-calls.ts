@@ -1,7 +1,9 @@
 /**
- * Tracks the calls of one ordered stage that have no result yet, in their order. It also estimates the service's quota
- * for each key that has got a `RetryAfter`. `OrderedCooldowns` needs both to avoid releases, which waste the results of
- * later calls.
+ * Tracks the calls that have no result yet, in their order, for one operator that keeps its results in order. For each
+ * key that has got a `RetryAfter`, it also estimates how many calls the service allows between two such errors.
+ *
+ * `ordered-cooldowns.ts` uses both to avoid releasing a message. To keep the order, a release would also return the
+ * later messages to the queue, and throw their results away.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'

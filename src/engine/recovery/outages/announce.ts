@@ -1,10 +1,10 @@
 /**
- * Reports that a step is waiting out an outage, since when, and because of which error. It warns in the process,
- * updates the sink's report, and writes to the message's log, where other processes can see it. Each `StepOutages` has
- * one `Announcer`.
+ * Tells the user that an operator is waiting out an outage of a service, since when, and because of which error. It
+ * emits a warning in this process, updates the pipeline's performance report, and writes to the waiting message's log,
+ * where other processes can see it.
  *
- * A message's log keeps only a few lines. So the more often a message comes back, the less often it gets a line. A
- * claim that waits in its lane gets one line at the start of its wait, and another at the end.
+ * A message's log keeps only a few lines. So the more often a message is redelivered, the less often it gets a line. A
+ * message that waits inside the worker gets one line at the start of its wait, and another at the end.
  */
 
 import { RecentMap } from '../../async/recent-map.ts'

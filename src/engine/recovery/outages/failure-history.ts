@@ -1,7 +1,7 @@
 /**
- * Records the failures of one message or part in one step. For an ambiguous error, such as a timeout, `StepOutages`
- * uses this history to distinguish a bad payload from an outage: a payload is blamed if it keeps failing while other
- * messages succeed.
+ * Records the failures of one message in one operator. For an ambiguous error, such as a timeout, `outlastOutages` uses
+ * this history to distinguish a bad payload from an outage: the payload is blamed if it keeps failing while other
+ * messages succeed. If a message was split, for example into rows, each row has its own history.
  */
 import { type Service, STREAK } from './service.ts'
 

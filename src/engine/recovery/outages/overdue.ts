@@ -1,9 +1,10 @@
 /**
  * Implements the option `maxMs` of `outlastOutages`: computes how much longer a message may wait for its service.
  *
- * A worker forgets at a restart since when a message has been failing, unless the store has recorded that with the
- * message. There is no such record after a wait in a lane, from an earlier Millrace version, or on some drivers. The
- * start is then read from the message's log, or else estimated from its delivery count.
+ * That needs the time at which the message began to fail, which must survive a restart of the worker. Usually the store
+ * records that time when the message is requeued. The record is missing if the message waited inside the worker, was
+ * requeued by an earlier Millrace version, or is on a driver without such records. The time is then read from the
+ * message's log, or else estimated from its delivery count.
  */
 import { DEFAULT_MAX_OUTAGE_MS } from '../../../contract/api/outage.ts'
 import { PARKED_HEADER, wantsReport } from '../../../contract/reserved/names.ts'

@@ -1,7 +1,8 @@
 /**
- * Remembers the latest successful calls for parts in each step, even while nothing fails. `Outages` uses them as
- * evidence that a failing part is itself at fault. A row that hangs may time out only after all other rows of its file
- * are done, when no later success could show that the service is up.
+ * Remembers each operator's latest successful calls for the parts of a split message, such as the rows of a file, even
+ * while nothing fails. `outlastOutages` blames a failing row, instead of an outage, if calls that began later have
+ * succeeded. Those successes must be recorded in advance, because a row that hangs may time out only after all other
+ * rows are done.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import { PartClaim } from '../../claim/part-claim.ts'

@@ -1,9 +1,9 @@
 /**
- * Limits all probes (calls that test whether a failing service is back) to a tenth of a step's lanes, by spacing them
- * out. Otherwise the probes for a thousand dead tenants would crowd out the healthy ones. This is rule 5 in
- * `step-outages.ts`.
+ * Spaces out probes (calls that test whether a failing service is back), so that together they use at most a tenth of
+ * an operator's concurrency. Otherwise the probes for a thousand dead tenants would crowd out the healthy tenants. This
+ * is rule 5 in `step-outages.ts`.
  *
- * A worker counts only the waits that it has started itself, so workers need no shared state.
+ * A worker counts only the probes that it has scheduled itself, so workers need no shared state.
  */
 import { RecentMap } from '../../async/recent-map.ts'
 import type { AnyDelivery } from '../../delivery/delivery.ts'

@@ -1,6 +1,7 @@
 /**
- * A throttle that makes a consumer claim one message at a time while all calls of a step fail. The backlog then stays
- * in the store, available to workers whose calls succeed. This is rule 3 in `step-outages.ts`.
+ * Makes a consumer claim only one message at a time while all calls of one operator fail. Each such message tests
+ * whether the service is back. The backlog stays in the store, available to workers whose calls succeed. This is rule 3
+ * in `step-outages.ts`.
  */
 
 import type { Timer } from '../../../contract/runtime/clock.ts'

@@ -1,6 +1,7 @@
 /**
- * Records the health of one *service*, as one worker sees it, for `StepOutages`. A service stands for the calls that
- * one step makes for one key, or for one name that the option `by` returns.
+ * Records the health of one downstream *service*, as one worker sees it, for `outlastOutages`. Millrace does not know
+ * what a user's function calls. So it treats all calls that one operator makes for one message key as calls to one
+ * service. The option `by` can name the service instead of the key.
  *
  *     up ──a call fails──▶ failing ──five messages fail──▶ down
  *      ▲                      │                             │

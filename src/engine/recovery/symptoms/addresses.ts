@@ -1,7 +1,7 @@
 /**
  * Checks whether an unreachable address comes from the message's payload, such as the URL of a webhook, instead of
- * belonging to a service that all messages need. `outlastOutages` uses this to decide whether a row may be set aside
- * for that error.
+ * belonging to a service that all messages need. `outlastOutages` uses this for a message that was split into rows: a
+ * row with a dead address of its own may be moved to the `setAside` queue, so that it does not hold up the other rows.
  */
 import { errorsIn, type Fields, textsIn } from '../../observe/contents.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Classifies an error of which only the text is left, as `describeReason` formats it for the store. It extracts the
- * codes from that text, and then applies `symptoms.ts`.
+ * Decides from the stored text of an error whether it indicates an outage or a bug. The store keeps only that text, as
+ * `describeReason` formats it, and not the error object. So this file extracts the error codes from the text, and then
+ * classifies them with `symptoms.ts`.
  */
 import { isBug } from '../../../contract/errors/bugs.ts'
 import { symptomOf } from './symptoms.ts'

@@ -1,9 +1,11 @@
 /**
- * Updates the `whole` payload that `mapParts` emits, if some of its parts were replaced by copies for a repeated call.
+ * Keeps the payload that `mapParts` emits consistent when the engine has replaced some of its inner objects with
+ * copies.
  *
- * Say a step fills in the lines of an order in place, and the handler then saves that order. After an outage, one line
- * is processed again as a copy, while the order still refers to the half-finished original. So the handler gets a copy
- * of the order that refers to the finished line.
+ * Say `mapParts` splits an order into its lines, an inner operator fills in each line by mutating it, and a handler
+ * then saves the order. One call fails halfway in an outage, so the engine repeats it with a fresh copy of that line.
+ * The order still refers to the half-finished original line. So this file gives the handler a copy of the order that
+ * refers to the finished line.
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import { type Fields, fieldsOf, hasFields, isSame } from './fields.ts'

@@ -1,14 +1,14 @@
 /**
- * Protects a repeated call from the changes that the previous call made to its payload. `Calls` in `../work.ts` records
- * the payloads before a call, and checks them before a repeat.
+ * Makes sure that a repeated call of a user's function does not see the changes that the failed call made to its
+ * payload. `../work.ts` takes a snapshot (a "record") of each payload before a call, and compares it before a repeat.
  *
- * Say a stage multiplies a price by 100 in place, and then fails because its service is down. Calling it again would
- * multiply the price twice. The engine cannot tell that change from a write by other code, so it does not undo it.
- * Instead it releases the message, or gives the call a copy of the original payload. `#tryRestore` is the one
- * exception.
+ * Say a function multiplies a price by 100 in place, and then fails because its service is down. Calling it again would
+ * multiply the price twice. The engine cannot tell that change from a write by other code, so it normally does not undo
+ * it (`#tryRestore` is the one exception). Instead it releases the message, or gives the repeated call a copy of the
+ * original payload.
  *
- * Recording every payload would cost too much, so a step guesses which records it needs. A wrong guess costs one
- * release, and the step then records more.
+ * A snapshot of every payload would cost too much, so each operator guesses which snapshots it will need. If a needed
+ * snapshot is missing, the message is released, and the operator takes more snapshots from then on.
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'

@@ -1,10 +1,11 @@
 /**
- * Takes a deep snapshot (a "record") of a payload before user code gets it. It can then detect changes, and build a
- * copy without them. `inputs.ts` uses this before it repeats a call.
+ * Takes a deep snapshot (a "record") of a payload before user code gets it. The snapshot can later detect changes to
+ * the payload, and build a copy without them. `inputs.ts` uses this before it repeats a failed call.
  *
- * An inner object may be shared with other payloads, and copying it would lose their writes. So an object is owned by
- * the message or part that holds it most directly, and only owned objects are copied. If parts look like
- * `{ order, line }`, each part owns its line, and they share the order.
+ * Several payloads may share an inner object. A shared object must not be copied, because writes to the copy would be
+ * invisible to the other payloads. So only the objects that a payload *owns* are copied: those that no other payload
+ * holds as directly. Say an order is split into the payloads `{ order, line }`. Each of them owns its line, and all
+ * share the order.
  */
 import { EventEmitter } from 'node:events'
 import type { HeldClaim } from '../../claim/held-claim.ts'

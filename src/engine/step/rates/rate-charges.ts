@@ -1,9 +1,10 @@
 /**
- * Makes the calls of a stage or a handler obey the `rateLimit` operators upstream of it.
+ * Makes the calls of a user's function obey the `rateLimit` operators upstream of it.
  *
- * `rateLimit` paces the values that pass through it. But a value may then wait in a `prefetch`, a batch or a branch,
- * and a call may be repeated, so the calls could still exceed the limit. Each value therefore carries a "charge", which
- * the next step pays to the limit right before each call.
+ * `rateLimit` paces the messages that pass through it. But they may then pile up in a `prefetch` buffer, a batch or a
+ * branch, and start all at once. A failed call may also be repeated. So the actual calls could still exceed the limit.
+ * Each message therefore carries a "charge": a reference to the limit, with the message's cost. Right before each call,
+ * the next operator counts that cost against the limit ("pays" it), and waits if necessary.
  */
 
 import type { Deliveries, DeliveryHandle } from '../../delivery/delivery.ts'

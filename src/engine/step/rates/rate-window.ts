@@ -1,6 +1,7 @@
 /**
- * The counters behind `rateLimit`. `RateWindow` sums the costs in a sliding window, and computes how long the next cost
- * must wait. `RatePayment` makes calls or values wait for one or more such limits in FIFO order.
+ * The counters behind `rateLimit`. Each message or call has a cost that counts against the limit. `RateWindow` sums
+ * these costs over a sliding time window, and computes how long the next message or call must wait. `RatePayment` does
+ * the waiting, in FIFO order, for one or several limits at once.
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 

@@ -24,5 +24,7 @@ export function flagsOfChoice({ error, contains, key }: Choice): string[] {
 
 export function describeLeftOut(others: number): string {
   const cure = 'To select those, use --contains instead of --error.'
-  return others > 0 ? `Left out: ${others} of other groups, whose errors contain this text. ${cure}` : ''
+  return others > 0
+    ? `Not selected: ${others} more whose errors contain this text, but do not match it exactly. ${cure}`
+    : ''
 }

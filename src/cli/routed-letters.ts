@@ -37,7 +37,8 @@ export async function describeStaying(opened: OpenedQueue, options: Options): Pr
   const routed = await describeRouted(opened, options)
   return (
     routed &&
-    `This command takes only a queue's own dead letters, so these dead letters, which were routed to another queue, stay.\n\n${routed}`
+    'This command affects only the dead letters in the queue itself. The following dead letters stay, because ' +
+      `deadLetter({ to }) has moved them to another queue.\n\n${routed}`
   )
 }
 

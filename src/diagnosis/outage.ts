@@ -96,12 +96,15 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
  * Returns the words that follow the verb "wait". A workflow step waits for a bug fix in the same way as for a service.
  */
 export function describeWait({ error }: Pick<StoredOutage, 'error'>): string {
-  return looksLikeBug(error) ? 'for the fix of a bug' : 'out an outage'
+  return looksLikeBug(error) ? 'for a bug to be fixed' : 'out an outage'
 }
 
 export function describeOutage(outage: StoredOutage, now: number): string {
   const { step, since } = outage
-  return `Step ${describeName(stepTitle(step))} has waited ${describeWait(outage)} for ${age(since, now)}, and its messages lose no attempt.`
+  return (
+    `Step ${describeName(stepTitle(step))} has waited ${describeWait(outage)} for ${age(since, now)}. Its messages ` +
+    'do not use up attempts meanwhile.'
+  )
 }
 
 /**
@@ -117,7 +120,7 @@ export function describePlace({ place, consumer = '', error }: OutageWait): stri
   return {
     cooldown: 'waits behind a cooldown',
     lane: `waits in a concurrency slot of ${describeName(consumer)}`,
-    delay: 'is delayed until its next probe',
+    delay: 'is delayed until its next probe (a test call)',
     call: `${looksLikeBug(error) ? 'runs' : 'calls the service'} again in ${describeName(consumer)}`,
   }[place]
 }

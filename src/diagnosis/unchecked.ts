@@ -16,7 +16,7 @@ export type Unchecked = Pick<Finding, 'severity' | 'sentence' | 'remedy'> & { re
  * `'The open runs'`.
  */
 export function partlyRead(what: string, advice: string): Unchecked {
-  const sentence = `${what} were read only in part, so they may hide a problem.`
+  const sentence = `${what} were read only in part, so a problem in them may have been missed.`
   return { code: 'unchecked', severity: 'note', sentence, remedy: { text: advice } }
 }
 

@@ -160,7 +160,7 @@ it('stores each item of an array digit for digit, and goes on behind a bad one',
     `[\r\n {\r\n  "n": 12345678901234567890\r\n },\r\n ${bad}, [1.10, "a ]\\", b"]\r\n]\r\n`
   const { file, run, texts } = await withLines([array('1 2')])
   expect((await run('--array')).err).toMatch(
-    /item 2: it is not valid JSON.* No item from 2 on is stored.*--from-line 2\n$/,
+    /item 2: it is not valid JSON.* Nothing was stored from item 2 onwards.*--from-line 2\n$/,
   )
   writeFileSync(file, array('12'))
   expect(await run('--array', '--from-line', '2')).toEqual({ code: 0, out: 'Stored 2 in q.\n', err: '' })
@@ -201,7 +201,7 @@ it('goes on without duplicates after the answer to a batch was lost', async () =
     throw new BackendUnavailableError('sqlite', 'no answer')
   })
   const { err } = await run()
-  expect(err).toContain('Lines 1 to 4 may be stored too')
+  expect(err).toContain('Lines 1 to 4 may or may not have been stored')
   const { out } = await run(...(/--from-line 1 --id \w+/.exec(err)?.[0].split(' ') ?? []))
   expect(out).toBe('Stored 1 in q. Skipped 4 whose id is taken.\n')
   expect(await texts()).toEqual(numbers(5))

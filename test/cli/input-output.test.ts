@@ -86,7 +86,9 @@ it('explains a follow-up, and that a cancel ends it too', async () => {
   await queue.enqueue('new', { id: 'page', ifExists: 'again' })
   const [claimed, followUp] = [await millrace('why', url, 'q', 'page'), await millrace('why', url, 'q', '@again/page')]
   expect(claimed.out).toMatch(/\nA follow-up .* will run after .* also cancels the follow-up\.\nNext: /)
-  expect(followUp.out).toMatch(/^@again\/page is a follow-up, and waits until page has finished or failed.* q page\n$/s)
+  expect(followUp.out).toMatch(
+    /^@again\/page is a follow-up \(the same id with a newer payload\), and waits until page has finished or failed.* q page\n$/s,
+  )
   await delivery?.ack()
 })
 

@@ -169,7 +169,7 @@ describe('dead', () => {
     expect((await millrace('dead', url, 'q', '--contains', 'TIMEOUT')).out).toMatch(/^Dead letters: 4\n/)
     expect((await millrace('dead', url, 'q', '--error', 'ink')).out).toBe('No dead letters with this error.\n')
     const { out } = await millrace('dead', url, 'q', '--error', 'timeout')
-    expect(out).toContain('Left out: 3 of other groups')
+    expect(out).toContain('Not selected: 3 more whose errors')
     await paste(out, '--yes')
     expect(await messagesOf(queue)).toMatchObject([{ payload: 0 }])
     expect((await millrace('dead', url, 'q', '--contains', 'of order', '--purge', '--yes')).out).toContain('3 purged')

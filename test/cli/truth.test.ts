@@ -97,7 +97,10 @@ it.each([
   expect(once).not.toEqual(before)
   const repeat = await command()
   expect(await counts()).toEqual(once)
-  expect(repeat).toMatchObject({ code: 1, out: expect.stringMatching(/Left out: 1 of other groups.* --contains/) })
+  expect(repeat).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/Not selected: 1 more whose errors.* --contains/),
+  })
 })
 
 it.each([

@@ -68,7 +68,7 @@ export function testOnce(openStore, scenes: typeof ALL_SCENES, serve): void {
     await scene.refill?.()
     await old.click()
     await late.sees(
-      /Nothing changed|0 of 3 dead letters. The others changed after|Retrying 0 runs. Left out 3/,
+      /Nothing changed|0 of 3 dead letters. The others changed after|Retrying 0 runs. Skipped 3/,
       resultsOf(late),
     )
     expect(await scene.effect()).toEqual(scene.spared ?? scene.once)

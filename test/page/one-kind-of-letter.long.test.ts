@@ -86,7 +86,7 @@ it('lists both kinds in the first queue, and says which letters a purge leaves',
 it('says on the page of one error that routed letters are left out', async () => {
   const { address } = await failOrders()
   const tab = await open(address, `queues/orders/dead?error=${encodeURIComponent('Error: no funds for customer c#')}`)
-  await tab.sees('This list leaves out the letters in “refused”.')
+  await tab.sees('This list leaves out the dead letters in “refused”.')
   expect(await tab.flaws(NARROW, 'dark')).toEqual([])
 })
 

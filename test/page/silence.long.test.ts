@@ -147,7 +147,10 @@ describe.each(['Redis', 'PostgreSQL'] as const)('on %s', (store) => {
     await tab.confirm('Purge 2 dead letters')
     await tab.sees('Purged 2 dead letters.')
     await tab.press('Send back all', tab.get('region', 'Failed in “orders”'))
-    await tab.sees('This store has no queue “orders”, so this makes one', tab.get('dialog'))
+    await tab.sees(
+      'This store has no queue “orders”, so sending the message back creates that queue',
+      tab.get('dialog'),
+    )
     await tab.confirm('Send back 3 dead letters')
     await tab.sees('Sent back 3 dead letters.')
     expect(await new Queue('orders', { backend }).stats()).toMatchObject({ ready: 3 })

@@ -196,7 +196,7 @@ describe('a workflow', () => {
     await mail.outcome('later')
     service.isDown = false
     await tab.confirm('Retry 1 run')
-    await tab.sees('Retrying 1 run. Left out 1 run')
+    await tab.sees('Retrying 1 run. Skipped 1 run')
     expect([await mail.outcome('a'), await mail.outcome('later')]).toMatchObject([
       { state: 'done' },
       { state: 'failed' },

@@ -16,7 +16,7 @@ export function addFailedInputs(program: Command): void {
     .argument('<workflow>')
     .argument('<id>', 'the run')
     .argument('<step>', 'the name of the map')
-    .option('--from <index>', 'begin at the input with this index, and leave out the groups', wholeNumber(0))
+    .option('--from <index>', 'begin at the input with this index, and omit the summary by error', wholeNumber(0))
     .option('--limit <number>', 'show at most this many inputs', wholeNumber(1), 50)
     .action((url, given, id, step, options) =>
       onBackend(url, async (backend) => {

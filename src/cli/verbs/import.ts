@@ -136,9 +136,12 @@ class Import {
     const from = `--from-line ${this.#nextLine}`
     const hasBegun = this.#nextLine > (this.#options.fromLine ?? 1)
     if (this.#doubtUntil === undefined)
-      return hasBegun ? `. No ${this.#unit} from ${this.#nextLine} on is stored. Continue with ${from}` : ''
+      return hasBegun ? `. Nothing was stored from ${this.#unit} ${this.#nextLine} onwards. Continue with ${from}` : ''
     const ids = this.#options.idField === undefined ? ` --id ${shellWord(this.#idPrefix)}` : ''
-    return `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may be stored too. Continue with ${from}${ids}, which skips the ids that are already stored`
+    return (
+      `. ${this.#options.array ? 'Items' : 'Lines'} ${this.#nextLine} to ${this.#doubtUntil} may or may not have ` +
+      `been stored. Continue with ${from}${ids}, which skips the ids that are already stored`
+    )
   }
 
   #entryOf({ number, text }: Line): Entry<Encoded> {

@@ -32,7 +32,9 @@ async function showLimit(backend: Backend, name: string, options: LimitOptions):
   const resumed = resume === true && cooldownMs > 0
   if (resumed) await askLimit(backend, name, key, { cooldownMs: 0 })
   const running =
-    cooldownMs > 0 ? `It cools down for ${duration(cooldownMs)}. --resume ends that.` : 'It has no cooldown.'
+    cooldownMs > 0
+      ? `It cools down for ${duration(cooldownMs)}, after a RetryAfter. --resume ends the cooldown.`
+      : 'It has no cooldown.'
   const usage = `${subject} has used ${amount(used)} of ${amount(limit)} in the last ${amount(perMs)} ms.`
   const state = { name, key, limit, perMs, used, cooldownMs: resumed ? 0 : cooldownMs, resumed }
   print(state, options, () => `${usage} ${resumed ? 'Its cooldown has ended.' : running}`)

@@ -32,7 +32,11 @@ export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<A
     return { reason, remedy: { text: SEND_BACK, action: { verb: 'send-back', queue: origin.queue, id, from } } }
   return {
     reason,
-    remedy: { text: 'Fix the row, and import it again. A row is only a part of a message, so it cannot be sent back.' },
+    remedy: {
+      text:
+        'Fix the row, and import it again. A row is only a part of a message, so it cannot be sent back. The setAside ' +
+        'option has moved it out of that message.',
+    },
   }
 }
 

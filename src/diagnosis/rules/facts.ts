@@ -90,7 +90,7 @@ export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
  * selects exactly those messages.
  */
 export function listedAmong(state: 'ready' | 'claimed'): string {
-  return ` These messages have no list of their own. Look for them among the ${state} ones.`
+  return ` These messages cannot be listed separately. Look for them among the ${state} messages.`
 }
 
 /** Returns the advice to raise a limit. The word `configure` fits both `queue.configure()` and the CLI subcommand. */

@@ -20,7 +20,8 @@ export function storeNotDurable({ howToPersist }: StoreSpace, server: ServerAddr
     isOfStore: true,
     severity: 'note',
     sentence:
-      "A crash of the store's server would lose all messages and schedules since its last snapshot, if it takes any.",
+      "A crash of the store's server would lose all messages and schedules since its last snapshot, or all of " +
+      'them if the server takes no snapshots.',
     remedy: { text: howToPersist },
   }
 }

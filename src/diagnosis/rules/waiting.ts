@@ -56,7 +56,8 @@ function failingKeys({ queue, now, settings, failingKeys: list }: Facts): Words 
   const sentences = list.count === 1 ? [ofLargest, waiting] : [ofAll, waiting, ofLargest]
   const text = looksLikeBug(largest.error)
     ? cureOf(largest)
-    : 'Tell the owner of a failing key. The messages of that key continue when its service recovers.'
+    : 'Tell the owner of a failing key, such as the tenant. The messages of that key continue when the service that ' +
+      'they call recovers.'
   return {
     sentence: [...sentences, describeCause(largest)].join('. '),
     remedy:
@@ -73,7 +74,7 @@ function failingMessage(facts: Facts): Words | undefined {
   const wait = leadingWait(presentWaits(facts).filter(({ key }) => key === undefined))
   return (
     wait && {
-      sentence: `${nameOf(wait)} ${describePlace(wait)}, and loses no attempt. ${describeCause(wait)}`,
+      sentence: `${nameOf(wait)} ${describePlace(wait)}, without using up attempts. ${describeCause(wait)}`,
       remedy: {
         text: looksLikeBug(wait.error) || !succeedsNow(facts) ? cureOf(wait) : 'Wait. Its service may be back already.',
         action: { verb: 'why', queue: facts.queue, id: wait.id },

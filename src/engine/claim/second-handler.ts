@@ -9,8 +9,9 @@ import type { HeldClaim } from './held-claim.ts'
 
 const REASONS = {
   'in-a-row':
-    'a handler follows a handler, so a failure of the second would lose the message. Replace the first with a stage, which does not ack: ' +
-    'mapPayload(work, { concurrency }). If the early ack is intended, make it mergeMapSettled',
+    'a handler follows a handler, so a failure of the second would lose the message, which the first has already ' +
+    'acked. Replace the first with a stage, which does not ack: mapPayload(work, { concurrency }). If the early ' +
+    'ack is intended, use mergeMapSettled for the first handler',
   shared:
     'two handlers get the same delivery, and the first to finish would ack it for both. Use broadcast instead of share',
 }

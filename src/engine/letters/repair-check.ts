@@ -25,8 +25,9 @@ export interface RepairedLetter extends LetterContent {
 
 const CONVERTED_TWICE =
   "has the schema's output, which the schema would convert again. Repair the stored input instead, with " +
-  'deadLetters.requeue(id, { repair }). A routed dead letter keeps that input if you use deadLetter({ to, all: true }), ' +
-  'and a worker of the "to" queue receives that input if that queue has no schema'
+  'deadLetters.requeue(id, { repair }). To keep the unconverted input when a dead letter moves to another queue, ' +
+  'use deadLetter({ to, all: true }). A worker of the "to" queue receives that input if the "to" queue has no ' +
+  'schema'
 
 /**
  * Checks a dead letter that returns to `home` with the payload `repaired`. Throws if a value would be converted twice.

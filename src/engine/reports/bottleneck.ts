@@ -121,7 +121,9 @@ function saturatedService(at: Reading, limit: number): Finding {
     kind: 'limit',
     at,
     sentence: `The service of ${nameOf(at)} is saturated at a concurrency of about ${limit}.`,
-    remedy: 'More lanes or workers will not help. Give that service more capacity, or make its calls cheaper.',
+    remedy:
+      'More lanes (concurrency slots) or workers will not help. Give that service more capacity, or make its calls ' +
+      'cheaper.',
   }
 }
 
@@ -157,7 +159,9 @@ function findKeyBacklog(readings: Readings): Finding | undefined {
 }
 
 function slowOrder(at: Reading): Finding {
-  const sentence = `${nameOf(at)} keeps its results in order, so they wait for a slower call ${percent(at.ordering)} of the time.`
+  const sentence =
+    `${nameOf(at)} keeps its results in order, so finished results wait for a slower call ${percent(at.ordering)} ` +
+    'of the time.'
   return { kind: 'step', at, sentence, change: 'more-lanes' }
 }
 

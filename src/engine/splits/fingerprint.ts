@@ -190,5 +190,8 @@ function hasOwnText(value: object): boolean {
 }
 
 function refuse(found: string): never {
-  throw new PipelineError(`a resumable split cannot compare ${found}. Pass resumable: { by }, and return the item's id`)
+  throw new PipelineError(
+    `a resumable split cannot compare ${found}. flatMapPayload and mapParts compare items to recognise the finished ` +
+      "ones after a redelivery. Pass resumable: { by }, and return the item's id",
+  )
 }

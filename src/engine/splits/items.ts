@@ -56,7 +56,8 @@ function checked(items: unknown, operator: string | undefined): Items<unknown> {
     throw new PipelineError(`the function of ${operator}() must return an iterable, but has returned ${found}`)
   }
   const isObject = typeof items === 'object' && items !== null
-  if (items instanceof Uint8Array) return refuse('bytes, each of which would be a part. Return their rows or chunks')
+  if (items instanceof Uint8Array)
+    return refuse('bytes, each of which would be a part. Return their rows or chunks instead')
   if (isObject && (Symbol.asyncIterator in items || Symbol.iterator in items)) return items as Items<unknown>
   if (!(isObject && 'subscribe' in items)) return refuse(describeValue(items))
   return refuse('an Observable, which has no backpressure. Return lastValueFrom(items.pipe(toArray()))')

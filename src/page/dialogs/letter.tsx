@@ -49,7 +49,9 @@ export function Way({ from, to }: Record<'from' | 'to', string>) {
 }
 
 export function GoneHome({ queue }: { queue: string }) {
-  const text = `This store has no queue ${quoted(queueTitle(queue))}, so this makes one, with the default settings. If that queue is in another store, use millrace retry --from-url instead.`
+  const text =
+    `This store has no queue ${quoted(queueTitle(queue))}, so sending the message back creates that queue, with the ` +
+    'default settings. If that queue is in another store, use millrace retry --from-url instead.'
   return (
     <p class="invalid">
       <Text>{text}</Text>

@@ -42,8 +42,9 @@ export function misfitOfSteps(replay: Replay, { steps }: RunRecord): Misfit | un
   const unreached = replay.unreached[0] ?? steps.find((step) => !replay.callOf(step))?.name
   if (unreached === undefined) return undefined
   const message =
-    `run ${describeValue(id)} has begun step ${describeValue(unreached)}, which this version of the workflow does not ` +
-    'reach in the same way. The run waits for its old code, or for a cancel. run.changed() lets one function serve both'
+    `run ${describeValue(id)} has begun step ${describeValue(unreached)}, which this version of the workflow does ` +
+    'not reach in the same way. The run waits for its old code, or for a cancel. With run.changed(), one workflow ' +
+    'function can serve both old and new runs'
   return { error: new Error(message, end?.state === 'thrown' ? { cause: end.error } : undefined) }
 }
 

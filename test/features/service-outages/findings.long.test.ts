@@ -9,10 +9,10 @@ import { duringOutage, MINUTE, PLACES, REFUSED, refuse } from '../../support/dia
 import { pass } from '../../support/fake-clock.ts'
 import { untilAborted } from '../../support/stages/calls.ts'
 
-const HEAD = 'Step "charge" has waited out an outage for 2 min, and its messages lose no attempt.'
+const HEAD = 'Step "charge" has waited out an outage for 2 min. Its messages do not use up attempts meanwhile.'
 const WORDS = {
-  delay: 'is delayed until its next probe.',
-  backlog: 'is delayed until its next probe.',
+  delay: 'is delayed until its next probe (a test call).',
+  backlog: 'is delayed until its next probe (a test call).',
   lane: 'waits in a concurrency slot of "w0".',
   'lane, as parts': 'waits in a concurrency slot of "w0".',
 }

@@ -396,7 +396,7 @@ describe('broadcast', () => {
 })
 
 it.each([
-  [[flatMapPayload(upTo), rows], 'Make the outer split resumable'],
+  [[flatMapPayload(upTo), rows], 'Make the earlier operator resumable'],
   [[mapParts(upTo, (parts) => parts, { resumable })], 'End its inner pipeline with a handler'],
 ])('a flow that can keep no cursor fails, and its file keeps its attempt: %#', (steps, text) =>
   marbles(async (helpers) => {

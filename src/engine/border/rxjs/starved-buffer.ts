@@ -9,8 +9,10 @@ import type { Timer } from '../../../contract/runtime/clock.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
 
 const STARVED =
-  'an RxJS operator has dropped a delivery, or waits for more than its source will send, as bufferCount and toArray do. ' +
-  'Use batch({ size, withinMs }) of millrace instead. If your code acks in the background, give the source a credit'
+  'an RxJS operator has dropped a delivery, or waits for more than its source will send, as bufferCount and ' +
+  'toArray do: the source sends no more until a delivery is acked. Use batch({ size, withinMs }) of millrace ' +
+  'instead. If your code acks in the background, give the source a credit option (how many deliveries may be ' +
+  'unacked at once)'
 
 /**
  * How long the deadlock must last before it is reported, so that an imminent unsubscribe, shutdown or `takeUntil` can

@@ -44,8 +44,8 @@ export const HANDLERS = {
   unsettled: {
     code: 'MILLRACE_STALLED',
     text: ({ id, reader }: OfMessage & { reader: Reader }) =>
-      `message ${describeName(id)} was delivered, but cannot finish, because nobody settles it (acks, fails or ` +
-      `releases it). ${WAYS_TO_SETTLE[reader]}`,
+      `message ${describeName(id)} was delivered, but cannot finish, because nobody settles it. ` +
+      `${WAYS_TO_SETTLE[reader]}`,
   },
   /**
    * An RxJS operator, such as RxJS's `filter`, has dropped a delivery without settling it. Millrace assumes this once

@@ -140,7 +140,10 @@ function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
       tools={mayMatch && <BulkButtons queue={queue} selection={{ ...selectionOf(text), diedUntil }} others={holders} />}
     >
       {searched < total && (
-        <p class="card-note">The groups count only these. Before a requeue or a purge, all dead letters are counted.</p>
+        <p class="card-note">
+          The counts below cover only the dead letters that were read for this page. Before a requeue or a purge, all
+          dead letters are counted.
+        </p>
       )}
       {groups.length === 0 && <Empty icon="search" title="No error matches" />}
       <ul class="groups">
@@ -203,8 +206,8 @@ function OneGroup({ queue, error, origin, found, holders }: OneGroupProps) {
       <Card title="Letters with this error">
         {!origin && holders.length > 0 && (
           <p class="card-note">
-            This list leaves out the letters in {holders.map((holder) => quoted(queueTitle(holder))).join(' and ')}.{' '}
-            <a href={links.deadLetters(queue)}>Show all letters</a>
+            This list leaves out the dead letters in {holders.map((holder) => quoted(queueTitle(holder))).join(' and ')}
+            . <a href={links.deadLetters(queue)}>Show all letters</a>
           </p>
         )}
         <Found queue={queue} state={origin ? undefined : 'dead'} error={error} origin={origin} />

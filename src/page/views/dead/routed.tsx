@@ -32,7 +32,10 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
       tools={!areRows && <BulkButtons queue={origin} selection={{ ...selectionOf(text), ...seen }} others={others} />}
     >
       {areRows && (
-        <p class="card-note">A row is only a part of its message, so it cannot be sent back. Import it again.</p>
+        <p class="card-note">
+          A row that setAside has moved here is only a part of its message, so it cannot be sent back. Import the row
+          again.
+        </p>
       )}
       <ul class="groups">
         {groups.map((group) => (
@@ -91,7 +94,7 @@ export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCard
           <NoneFound
             icon="search"
             title={text ? 'No error matches' : 'No dead letter of this queue was found'}
-            gap={isRoutingCut && 'Not all messages there were read.'}
+            gap={isRoutingCut && 'Not all messages in that queue were read.'}
           />
         )}
       </Loaded>

@@ -33,7 +33,8 @@ export function Retries({ queue, onCount }: { queue: string; onCount: (count: Re
             <div class="card-foot">
               <p>
                 {isCut
-                  ? `The groups count only the first ${counted(total, 'message')}. The buttons also apply to the other messages.`
+                  ? `The counts by error cover only the first ${counted(total, 'message')}. The buttons also apply ` +
+                    'to the messages that were not counted.'
                   : `${counted(total, 'message')} ${total === 1 ? 'waits' : 'wait'} for a retry.`}
               </p>
               <Action onClick={() => confirmRetries(queue, 'dead', { endedRetriesTotal })}>Give up all</Action>

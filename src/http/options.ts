@@ -81,8 +81,9 @@ export interface HttpOptions {
   /** The server disconnects a client that sends no byte of its body for this long, or reads none of a large response. Default 30,000. */
   readonly bodyTimeoutMs?: number
   /**
-   * If `queues` is a function: the maximum number of open queues and topics that it may have returned. A request for a
-   * further name gets status 429. Default 10,000.
+   * Applies if the `queues` option is a function: the maximum number of different queues and topics that the function
+   * may have returned, and that are still open. At this limit, a request for another queue gets status 429. Default
+   * 10,000.
    */
   readonly maxQueues?: number
   /**
@@ -96,7 +97,10 @@ export interface HttpOptions {
    * need an origin that is listed by name. Default: none.
    */
   readonly allowOrigins?: readonly string[]
-  /** Milliseconds between the comments that keep a quiet stream open. Keep it below the read timeout of your proxy. Default 15,000. */
+  /**
+   * Milliseconds between the heartbeats (server-sent event comments) that keep an idle stream open. Keep it below the
+   * read timeout of your proxy. Default 15,000.
+   */
   readonly heartbeatMs?: number
 }
 

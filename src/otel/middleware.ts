@@ -37,8 +37,8 @@ const RULES = { parent: boolean } satisfies Rules<OpenTelemetryOptions>
  * - When a handler forwards a message, the new `send` span is a child of the old message's `process` span.
  * - Each `process` span links to the span that was active when you started the worker.
  * - In a `for await` loop or after `receive()`, the `process` span lasts until you settle the delivery.
- * - Each call of a stage gets its own span beside the `process` span, such as `stage embed`, or `stage mapPayload` if
- *   the stage has no `name`.
+ * - Each call of a stage (an operator with its own concurrency before the handler) gets its own span beside the
+ *   `process` span, such as `stage embed`, or `stage mapPayload` if the stage has no `name`.
  * - For a split message, each handler call on a part has a `process` span. The whole message has one more, which lasts
  *   until it is settled.
  * - The HTTP server does not read the `traceparent` of a request, and creates no span for a client that consumes over

@@ -16,8 +16,9 @@ export interface CancelOptions {
   /**
    * Cancels the message only if it is in this state. The store checks the state and cancels atomically.
    *
-   * `{ state: 'delayed' }` matches any waiting message, including a ready one, so it never cancels a running job. If a
-   * running job has a newer version waiting (`ifExists: 'again'`), that version is cancelled.
+   * `{ state: 'delayed' }` matches any waiting message, including a ready one, so it never cancels a running job. If
+   * the job is running, and a newer message with its id is waiting behind it (`ifExists: 'again'`), only the newer
+   * message is cancelled.
    *
    * If you also pass `at`, the message must still have that `dueAt` or `claimedAt`.
    */

@@ -6,20 +6,22 @@ import { DEFAULT_DRAIN } from '../engine/source/default-drain.ts'
 import { ProcessSignals } from './shutdown/process-signals.ts'
 
 /**
- * Returns options that shut a sink, a worker or a source down gracefully at SIGTERM or SIGINT (Ctrl-C). `runWorker`
- * does this by itself, and does not need them.
+ * Returns options that shut a consumer down gracefully when the process gets SIGTERM or SIGINT (Ctrl-C). Pass them to
+ * `queue.work()`, to `queue.source()`, or to a function that runs a pipeline, such as `run`. `runWorker` handles
+ * SIGTERM and SIGINT by itself, and does not need these options.
  *
- * 1. At the first signal, the worker stops claiming. Messages in flight get 5 s to finish (`drainMs`). Then their
- *    signals abort, and they get another 2 s (`graceMs`).
- * 2. A second signal releases those messages immediately.
- * 3. A third signal ends the process.
+ * 1. At the first SIGTERM or SIGINT, the worker stops claiming. Messages in flight get 5 s to finish (`drainMs`). Then
+ *    each `delivery.signal` aborts, and the handlers get another 2 s (`graceMs`).
+ * 2. A second SIGTERM or SIGINT releases those messages immediately.
+ * 3. A third SIGTERM or SIGINT ends the process.
  *
- * Signals within half a second of the first are ignored, and so is the signal that a framework such as Nest sends again
- * after its clean-up. If you pass no `drainMs`, a source that has a longer one keeps it.
+ * A repeated SIGTERM or SIGINT within half a second of the first is ignored, and so is the repeat that a framework such
+ * as Nest sends again after its clean-up. If you pass no `drainMs`, a source whose own `drainMs` is longer than 5 s
+ * keeps its value.
  *
  * Call this function once, and pass the result to all workers of the process. Its listeners do not keep the process
- * alive, but they permanently disable Node's default exit on a signal. So close your servers when the workers have
- * finished.
+ * alive, but they permanently disable Node's default exit on SIGTERM and SIGINT. So close your servers when the workers
+ * have finished.
  *
  * For a loop or a subscriber, pass the result to the source, which then ends without an error, unless it has an
  * `until`. With `merge`, pass it to each source.

@@ -22,8 +22,9 @@ import { type Call, type Verb, wrappedDriver } from './faulty-backend.ts'
 import { type CallTiming, type Latencies, timingOf } from './latency.ts'
 
 /**
- * The frames in which a claim was granted and in which it ended in the store. It has the shape of an RxJS subscription
- * log, so you can pass it to `expectSubscriptions`.
+ * For how long a message was claimed in a marble test: the frame (virtual millisecond) in which the store granted the
+ * claim, and the frame in which the claim ended. It has the shape of an RxJS subscription log, so you can pass it to
+ * `expectSubscriptions`.
  */
 export interface ClaimWindow {
   subscribedFrame: number

@@ -115,8 +115,8 @@ export function testRun(members: Partial<Run> = {}): Run {
 }
 
 /**
- * Creates a fake `RunStatus`, for testing code that displays or inspects workflow runs. You can also use it as a
- * `RunSummary`. By default the run is `'running'`, and has no steps. If you pass an `end`, the run's `state` is taken
+ * Creates a fake `RunStatus`, for testing code that displays or inspects workflow runs. You can also use the result as
+ * a `RunSummary`. By default the run is `'running'`, and has no steps. If you pass an `end`, the run's `state` is taken
  * from it.
  *
  * @example

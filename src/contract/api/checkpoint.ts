@@ -13,10 +13,12 @@
 const IS_CHECKPOINT = Symbol.for('millrace.checkpoint')
 
 /**
- * The value that `checkpoint()` returns.
+ * The value that `checkpoint()` returns: a marker that a split function, such as that of `flatMapPayload`, yields
+ * between two items to record a position from which it can resume.
  *
- * Leave out the type argument, which only guides type inference. Without it, if a split returns the result of a generic
- * function such as `query<Row = any>(sql)`, the compiler would infer that `Row` is a checkpoint.
+ * Write `Checkpoint` without a type argument. The argument exists only to guide type inference. Suppose that a split
+ * function returns the result of a generic function such as `query<Row = any>(sql)`. If `Checkpoint` were not generic,
+ * the compiler would infer that `Row` is a checkpoint.
  */
 export class Checkpoint<_Item = never> {
   readonly #cursor: unknown
@@ -37,8 +39,9 @@ export function isCheckpoint(item: unknown): item is Checkpoint {
 }
 
 /**
- * Marks a position from which a resumable split can resume, such as a page token. Without checkpoints, a resumed split
- * reads its input from the start, and skips the finished items.
+ * Marks a position, such as a page token, from which a split can resume after an interruption. A split is a
+ * `flatMapPayload` or a `mapParts`, whose function turns one message into many items. Without checkpoints, a resumed
+ * split reads its input from the start, and skips the finished items.
  *
  * Yield the checkpoint between two items. Once all earlier items are done, the next delivery of the message passes
  * `cursor` to your split function. The function must then continue with the item that followed the checkpoint.

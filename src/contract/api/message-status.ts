@@ -7,8 +7,8 @@ import type { RetryOutlook } from '../settings/retries.ts'
 export interface MessageStatus<T, R = unknown> {
   readonly id: string
   /**
-   * The current state. A message is also `'ready'` while its queue is paused, `'delayed'` while it waits for a retry,
-   * and `'dead'` after `deadLetter({ to })` has moved it to another queue.
+   * The current state. A message stays `'ready'` while its queue is paused. It is `'delayed'` while it waits for a
+   * retry. It also counts as `'dead'` after `deadLetter({ to })` has moved it to another queue.
    *
    * Only `queue.watch()` emits `'unknown'`, as its last status: the queue has purged or forgotten the message, or never
    * had it.
@@ -20,8 +20,8 @@ export interface MessageStatus<T, R = unknown> {
    */
   readonly payload?: T
   /**
-   * The number of attempts so far, including one that is running or has succeeded. It is kept for as long as the
-   * payload.
+   * The number of attempts so far, including an attempt that is running or has succeeded. For a finished message, the
+   * field is present only if the message is a dead letter, or if the queue has a `history`.
    */
   readonly attempts?: number
   /**
@@ -38,19 +38,23 @@ export interface MessageStatus<T, R = unknown> {
   /** Why the message is dead. For a waiting or claimed message, why its last attempt failed. */
   readonly reason?: string
   /**
-   * The name of the queue to which `deadLetter({ to })` has moved a dead message. It is kept for as long as the
-   * outcome. It may be absent if a version before 0.12.0 stored the outcome.
+   * If `deadLetter({ to })` has moved this dead letter to another queue: the name of that queue. The field is available
+   * for as long as the queue remembers the message (see `retention`). It may be absent if a version before 0.12.0 moved
+   * the message.
    */
   readonly movedTo?: string
-  /** When the message was enqueued. The queue keeps this timestamp as long as the payload. */
+  /**
+   * When the message was enqueued. For a finished message, the field is present only if the message is a dead letter,
+   * or if the queue has a `history`.
+   */
   readonly enqueuedAt?: number
   /** When a delayed message becomes ready. */
   readonly dueAt?: number
   /**
    * When the current attempt began. For a message in the `history`, when its last attempt began.
    *
-   * On Redis, `get` searches only 100 claimed messages. If the queue has more, this field may be absent for a message
-   * without `progress`. `queue.explain()` always returns it for a claimed message.
+   * On Redis, the field may be absent if the queue has more than 100 claimed messages, and this message has reported no
+   * `progress`. `queue.explain()` always returns `claimedAt` for a claimed message.
    */
   readonly claimedAt?: number
   /** When the message was completed, dead-lettered or cancelled, or when it expired. */

@@ -13,15 +13,16 @@ export interface EnqueueCall {
   readonly queue: string
   readonly entries: readonly Entry<unknown>[]
   /**
-   * Whether the queue is ephemeral. If this process did not pass the `ephemeral` option, it is `false` until the first
-   * call has read the stored settings.
+   * Whether the queue is ephemeral: a temporary queue that the store deletes when it is unused. If another process has
+   * made the queue ephemeral, this field is `false` until this `Queue` object has read the stored settings, at its
+   * first call.
    */
   readonly ephemeral: boolean
   /** The address of the backend's server. Absent for the memory and SQLite backends. */
   readonly server?: ServerAddress | undefined
   /**
-   * The delivery that causes this enqueue, if the entries are stored when that delivery is settled: by `forward`, a
-   * move to another queue, or a workflow step.
+   * The delivery whose processing causes this enqueue. It is present only if the new messages are stored together with
+   * that delivery's ack or other settlement, as with `delivery.forward()`, a move to another queue, or a workflow step.
    */
   readonly cause?: Delivery<unknown> | undefined
 }
@@ -34,9 +35,12 @@ export interface HandlerRun {
   readonly deliveries: readonly Delivery<unknown>[]
   /** The name of the workflow step, if the handler is a `run.do` callback. */
   readonly step?: string
-  /** In `stageWork`, the name of the operator, such as `'mapPayload'`. */
+  /**
+   * For a call of the `stageWork` middleware: the name of the operator whose function is called, such as
+   * `'mapPayload'`.
+   */
   readonly stage?: string
-  /** The `name` option of the stage or the handler. */
+  /** The `name` option of the pipeline step whose function is called. */
   readonly name?: string
 }
 
@@ -112,12 +116,14 @@ export interface Middleware {
    */
   work?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
   /**
-   * Wraps each call of a stage: a `mapPayload` with `concurrency`, a `mapBatch`, or a split until its last item. `work`
-   * does not run for stages, because a `work` function may assume that the message is finished when `next` resolves.
-   * You can use the same function for both.
+   * Wraps each call of a stage: an operator that processes a message before the final handler, with its own
+   * concurrency. The stages are `mapPayload` with `concurrency`, `mapBatch`, `flatMapPayload` and `mapParts`. For the
+   * last two, a call lasts until your function has produced its last item. The `work` middleware does not run for
+   * stages, because it may assume that the message is finished when `next` resolves. You can pass the same function as
+   * `work` and as `stageWork`.
    *
-   * It can set an async context, observe the call, or fail the attempt by throwing. It cannot replace the stage's
-   * result or error. Returning without calling `next` causes a `MiddlewareError`.
+   * The middleware can set an async context, observe the call, or fail the attempt by throwing. It cannot replace the
+   * stage's result or error. Returning without calling `next` causes a `MiddlewareError`.
    */
   stageWork?(run: HandlerRun, next: () => Promise<unknown>): Promise<unknown>
 }

@@ -14,16 +14,16 @@ export interface OutlastOutagesOptions {
    * are sure that the service is down, throw an `Outage` instead.
    *
    * Millrace treats a matching error like a timeout: a message that keeps failing while others succeed still uses up
-   * its attempts. Unlike after a timeout, the message can wait without using an attempt even if `retry.attempts` is
-   * set.
+   * its attempts. There is one difference. If `retry.attempts` is set, a timeout always uses an attempt, but a matching
+   * error still lets the message wait without using an attempt.
    */
   readonly when?: (error: unknown) => boolean
   /**
    * Returns the name of the service that a message depends on, such as a host name, so that outages are tracked for
    * each service. If all messages use one database, return a constant. Must be synchronous. Default: the message's key.
    *
-   * The function receives the payload as it was stored, even for a part of a split message. Declare its type:
-   * `({ payload }: Delivery<Job>) => payload.kind`.
+   * The function receives the payload as it was stored, even if an operator such as `flatMapPayload` has split the
+   * message. Declare its type: `({ payload }: Delivery<Job>) => payload.kind`.
    *
    * With `by`, an outage never pauses the whole queue, because the next message may need another service. Each message
    * is delayed individually.
@@ -33,8 +33,8 @@ export interface OutlastOutagesOptions {
    * How many milliseconds a message may wait for a service. After that, its failures count as attempts again. Default:
    * a day.
    *
-   * For a message that polls by throwing `RetryAfter`, the time counts from its first outage, so allow for the duration
-   * of the whole job.
+   * A handler may poll a long job by throwing `RetryAfter` again and again. The time then counts from the message's
+   * first outage, and does not restart at each poll. So choose a limit that covers the whole job.
    */
   readonly maxMs?: number
 }

@@ -8,7 +8,8 @@ import type { DeadLetterFilter, ForwardTarget } from './queue.ts'
 /** Replaces the payload of a dead letter when it is requeued. Pass either `repair` or `payload`. */
 export interface RepairOptions {
   /**
-   * Computes the new payload from the stored one. May be async. If it throws, the dead letter is not requeued.
+   * Computes the new payload from the dead letter's stored payload. May be async. If it throws, the dead letter is not
+   * requeued.
    *
    * It receives the payload as the producer passed it, before the queue's schema was applied, so no value is converted
    * twice. That input may not match the queue's type, so annotate it: `(order: Order) => ({ ...order, country })`.
@@ -56,7 +57,8 @@ export interface RequeueReport {
      * - `'full'`: the original queue, or the dead letter's key, is full.
      * - `'id-taken'`: the original queue has another message with this id, or remembers a finished one.
      * - `'claimed'`: a consumer of the `from` queue holds the dead letter.
-     * - `'not-a-message'`: the dead letter is a row that `setAside` has stored, a request, or a workflow step.
+     * - `'not-a-message'`: the dead letter cannot be requeued as an ordinary message. It is one item of a split message
+     *   (stored by the `setAside` option), a `queue.request()`, or a workflow step.
      * - `'payload'`: the original queue cannot accept the payload as it is.
      */
     readonly why: 'full' | 'id-taken' | 'claimed' | 'not-a-message' | 'payload'

@@ -9,7 +9,10 @@ import type { Flow } from './flow.ts'
 
 /** The options of `source.stop()`: how long each phase of the shutdown may take, in milliseconds. */
 export interface StopBounds {
-  /** How long running handlers may continue before their signals abort. Default: the source's `drainMs`. */
+  /**
+   * How long running handlers may continue before each handler's `delivery.signal` aborts. Default: the source's
+   * `drainMs`.
+   */
   readonly drainMs?: number
   /**
    * How long handlers have to settle their messages after their signals have aborted. Default: the source's `graceMs`.

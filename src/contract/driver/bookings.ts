@@ -5,8 +5,9 @@
 import { hash } from 'node:crypto'
 
 /**
- * A reservation in a shared rate limit: the holder may start calls with this total `cost` until the time `until`. The
- * cost counts towards the limit until one window (`perMs`) after that time.
+ * A reservation of capacity in a `rateLimit` that several workers share. The worker that holds the permit may start
+ * calls until the time `until`, and their costs may add up to `cost`. The store counts that cost towards the limit
+ * until one window (`perMs`) after `until`.
  */
 export interface Permit {
   readonly id: string
@@ -15,56 +16,85 @@ export interface Permit {
 }
 
 /**
- * A request for capacity from a shared rate limit. A `'turn'` reserves a start time, which spreads calls evenly. A
- * `'permit'` reserves part of the limit in the sliding window.
+ * A worker's request for capacity from a `rateLimit` that several workers share. There are two kinds of request:
+ *
+ * - `'turn'` asks for the time at which the next call may start. This spreads the calls of all workers evenly.
+ * - `'permit'` reserves `cost` units of the `limit` that applies to each window of `perMs` milliseconds. This enforces
+ *   the limit.
  */
 export type Wish = {
   readonly limit: number
   readonly perMs: number
   readonly cost: number
-  /** The longest acceptable wait. The store refuses the request if the capacity would be available later. */
+  /**
+   * The longest wait for rate-limit capacity that the worker accepts, in milliseconds. If the capacity would be
+   * available later than that, the store refuses the request.
+   */
   readonly withinMs: number
 } & (
   | {
       readonly kind: 'turn'
-      /** How many milliseconds of unused capacity the limit may make up for with a burst. */
+      /**
+       * Allows a burst after a quiet period: calls may start faster than the even pace, to use the capacity that went
+       * unused in up to this many milliseconds.
+       */
       readonly catchUpMs: number
     }
   | {
       readonly kind: 'permit'
       readonly id: string
-      /** How long the permit stays valid, counted from the end of its wait. */
+      /**
+       * For how many milliseconds the worker may use the reserved capacity, counted from the moment at which that
+       * capacity becomes available.
+       */
       readonly validMs: number
     }
 )
 
 /**
- * The argument of `QueueDriver.book`. The store applies the fields in this order. An empty request only reads the
- * state.
+ * The argument of `QueueDriver.book`, with which a worker reserves capacity in a `rateLimit` that several workers
+ * share. The store applies the fields in the order in which they are declared here. An empty request only reads the
+ * state of the limit.
  */
 export interface BookRequest {
   /**
-   * Reports how much of earlier permits was actually used. Each entry can only lower the stored `cost` or `until` of
-   * its permit.
+   * Gives unused capacity back to the rate limit. Each entry names a permit (a reservation of capacity) that the worker
+   * got earlier, and says how much of it the worker has actually used. An entry can only lower the stored `cost` or
+   * `until` of its permit.
    */
   readonly spent?: readonly Permit[]
-  /** Starts a cooldown of this length, unless a longer one is in effect. 0 ends the cooldown. */
+  /**
+   * Pauses all calls under this rate limit for this many milliseconds (a cooldown), unless a longer pause is in effect.
+   * 0 ends the pause.
+   */
   readonly cooldownMs?: number
   readonly wish?: Wish
 }
 
-/** The result of `QueueDriver.book`: whether the `wish` was granted, and the state of the rate limit afterwards. */
+/**
+ * The result of `QueueDriver.book`: whether the store has granted the requested capacity of a shared `rateLimit`, and
+ * the state of that limit afterwards.
+ */
 export interface BookReply {
   readonly now: number
-  /** Whether the `wish` was granted. Always false during a cooldown. */
+  /**
+   * Whether the store has granted the capacity that the request asked for. Always false while the rate limit is paused
+   * by a cooldown.
+   */
   readonly isGranted: boolean
-  /** Milliseconds until the requested capacity is available, whether or not the `wish` was granted. */
+  /** Milliseconds until the requested capacity is available, whether or not the store has granted the request. */
   readonly waitMs: number
-  /** The remaining time of the cooldown. */
+  /** For how many more milliseconds all calls under this rate limit are paused. */
   readonly cooldownMs: number
-  /** The total cost of all permits that still count towards the limit. */
+  /**
+   * How much of the rate limit is reserved: the total cost of all reservations (`Permit`) that still count towards the
+   * limit.
+   */
   readonly used: number
-  /** The `limit` of the last `wish`. This field and `perMs` are 0 if the stored state has expired. */
+  /**
+   * The `limit` that the most recent request for capacity has sent. This field and `perMs` are 0 if the rate limit has
+   * been idle for so long that its stored state has expired.
+   */
   readonly limit: number
   readonly perMs: number
 }

@@ -52,7 +52,10 @@ export interface RetryPage extends Pick<Page, 'after' | 'limit' | 'withoutPayloa
 export interface SeenRetry {
   readonly id: string
   readonly dueAt: number
-  /** Lets the retry match after it has become ready. Without it, the retry matches only while it is delayed. */
+  /**
+   * The message's attempt number in the listing. With this field, the retry still matches after its backoff has ended
+   * and it has become ready. Without the field, the retry matches only while it is delayed.
+   */
   readonly attempt?: number
 }
 

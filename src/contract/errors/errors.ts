@@ -47,7 +47,10 @@ export class PayloadError extends MillraceError {
   readonly code = 'ERR_MILLRACE_PAYLOAD'
   readonly field: string
   readonly value: unknown
-  /** The message without its leading `field`. `undefined` if the error was constructed with a custom message. */
+  /**
+   * The error's `message` without the field path with which it begins. `undefined` if the error was constructed with a
+   * custom message.
+   */
   readonly problem: string | undefined
 
   /**
@@ -190,8 +193,8 @@ export class NotEmptyError extends MillraceError {
 }
 
 /**
- * This process has opened a queue with a `codec` or `ephemeral` option that differs from the stored setting. Those two
- * settings cannot be changed this way.
+ * This process has opened a queue with a `codec` or `ephemeral` option that differs from the stored setting. Unlike
+ * other shared settings, these two cannot be changed by passing a new value to the constructor.
  */
 export class SettingsConflictError extends MillraceError {
   readonly queue: string
@@ -375,9 +378,12 @@ export class HandlerTimeoutError extends MillraceError {
  * Special cases:
  *
  * - On a broker source without `key`, only this message waits.
- * - A part of a split message waits inside the worker if releasing the message would discard finished work. The step's
- *   other calls then wait too. Without keys, an async split or a stage upstream of the split counts as finished work.
- * - Thrown for a batch, it pauses the keys of all messages in the batch. So give `batch` the option `by: (d) => d.key`.
+ * - If an operator such as `flatMapPayload` has split the message into parts, returning the message to the queue could
+ *   discard finished work. In that case the part waits inside the worker, and the step's other calls wait too. For
+ *   messages without keys, the work of an async split function, or of a stage before the split, also counts as finished
+ *   work.
+ * - d.key`. => If a batch handler throws it, the keys of all messages in the batch are paused. To pause only one key,
+ *   give `batch` the option `by: (d) => d.key`. => d.key`.
  *
  * @example
  * ```ts
@@ -394,10 +400,12 @@ export class RetryAfter extends MillraceError {
    * - `true`: the message keeps its concurrency slot, and after the wait only this call runs again. The queue gets no
    *   cooldown, so each other process hits the rate limit separately. After `maxLeaseMs` of waiting, the message
    *   returns to the queue.
-   * - `false`: the message returns to the queue immediately. If it was split, its finished parts run again.
+   * - `false`: the message returns to the queue immediately. If an operator such as `flatMapPayload` has split the
+   *   message into parts, its finished parts run again.
    *
-   * By default, a part of a split message waits inside the worker, unless the split is resumable and the wait exceeds 5
-   * s. So does a message that keeps being redelivered without success.
+   * By default, the message returns to the queue, with two exceptions. A part of a split message waits inside the
+   * worker, unless the split is `resumable` and the wait exceeds 5 s. A message that keeps being redelivered without
+   * success also waits inside the worker.
    */
   declare readonly inPlace?: boolean
 
@@ -417,9 +425,11 @@ export class RetryAfter extends MillraceError {
 }
 
 /**
- * An attempt has failed because its delivery was never settled. Either a loop or an `await using` scope was left before
- * the delivery was settled, or the transaction of an `ackWithin` was rolled back, and the delivery was not settled
- * afterwards.
+ * An attempt has failed because your code never settled its delivery, for example with `ack()` or `fail()`. This
+ * happens in two cases:
+ *
+ * - Your code left a loop or an `await using` scope before it settled the delivery.
+ * - The transaction of an `ackWithin()` was rolled back, and your code did not settle the delivery afterwards.
  */
 export class UnsettledError extends MillraceError {
   readonly id: string

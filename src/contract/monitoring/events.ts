@@ -11,8 +11,8 @@ export interface Released {
   /** How many messages were settled after the shutdown began. */
   readonly settledDuringGrace: number
   /**
-   * For how many messages the backend did not confirm the settlement or release in time. Unless it took effect anyway,
-   * they are redelivered when their leases expire.
+   * The number of messages whose ack, release or other settlement the backend did not confirm in time. If such a
+   * request has not taken effect, its message is redelivered when the lease expires.
    */
   readonly abandoned: number
 }
@@ -29,9 +29,9 @@ export interface Summary extends Released {
 /** What a sink such as `runWorker` or `drain` resolves to. */
 export interface SinkSummary extends Summary {
   /**
-   * `true` if a signal or `source.stop()` has shut down the flow or one of its sources, and `false` if the flow
-   * completed by itself. Every sink sets this property. It is not enumerable, so a test can compare a summary with a
-   * plain object of counts.
+   * `true` if an `AbortSignal`, a process signal such as SIGTERM, or `source.stop()` has shut down the flow or one of
+   * its sources, and `false` if the flow completed by itself. The property is always set. It is not enumerable, so a
+   * test can compare a summary with a plain object of counts.
    */
   readonly stopped?: boolean
 }
@@ -46,16 +46,19 @@ export type SettledAs = 'acked' | 'requeued' | 'dead-lettered' | 'released' | 'c
 export interface Failure {
   /** The name of the workflow step, if a `run.do` callback has failed. `id` is then the id of the run. */
   readonly step?: string
-  /** The `name` of the stage or the handler that has failed. Without a `name`, it is the name of the operator. */
+  /**
+   * The step of the pipeline that has failed: its `name` option, or else the name of its operator, such as
+   * `'mergeMap'`.
+   */
   readonly stage?: string
   /**
-   * If a part of a split message has failed, its zero-based index in each split. For example, the eighth row of a file
-   * is `[7]`.
+   * If an operator such as `flatMapPayload` has split the message into items, and one item has failed: the zero-based
+   * index of that item. For example, the eighth row of a file is `[7]`. Nested splits add one index each.
    */
   readonly part?: readonly number[]
   /**
-   * The name of the queue to which `setAside` has moved the failed part. The rest of the message continues, and `next`
-   * is `'none'`.
+   * Present if one item of a split message has failed, and the `setAside` option has moved that item to another queue:
+   * the name of that queue. The other items of the message continue, and `next` is `'none'`.
    */
   readonly setAsideTo?: string
   /**
@@ -97,14 +100,15 @@ export interface Failure {
   readonly next: 'retry' | 'dead-letter' | 'none'
   /**
    * The minimum number of milliseconds until the next attempt. The message may wait longer behind a backlog, or during
-   * an outage, until a trial call for its key is allowed.
+   * an outage, in which Millrace lets only occasional messages of its key through to test the service.
    */
   readonly delayMs: number
   /**
    * Present if the failure is treated as an outage (see `outlastOutages`), and so uses no attempt.
    *
-   * `since` is when the message or its key began to fail, in epoch milliseconds. It survives a deploy, except on a
-   * broker, or if the message has so far waited only inside the worker.
+   * `since` is when the message or its key began to fail, in epoch milliseconds. That time is stored, so it survives a
+   * restart of the worker. It is not stored for the message of a broker, or for a message that has not returned to the
+   * queue since the outage began.
    */
   readonly outage?: { readonly since: number }
 }
@@ -272,5 +276,5 @@ export interface MillraceWarning extends Error {
 
 export const NOTHING_RELEASED: Released = { released: 0, settledDuringGrace: 0, abandoned: 0 }
 
-/** A setting that turns `prefetch` off. */
+/** The name of a setting that is incompatible with the `prefetch` option, so that the worker ignores `prefetch`. */
 export type PrefetchObstacle = 'autoAck' | 'rate' | 'maxClaimed' | 'maxDeliveries' | 'reserve'

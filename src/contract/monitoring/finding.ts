@@ -106,11 +106,14 @@ export interface Finding {
   readonly remedy: Remedy
   /** The problem affects the whole store, so `sentence` may name other queues. Absent otherwise. */
   readonly isOfStore?: true
-  /** Present if the messages have failed in another queue, and this queue only holds their dead letters. */
+  /**
+   * Present if this queue is the target of a `deadLetter({ to })`: the messages that the finding describes have failed
+   * in another queue, and were moved here.
+   */
   readonly holdsLetters?: true
   /**
-   * The code of another finding that has the same cause, and whose remedy fixes both. The CLI and the dashboard merge
-   * the two.
+   * The code of another finding that has the same cause as this finding, and whose remedy fixes both. The CLI and the
+   * dashboard show the two findings as a single problem.
    */
   readonly partOf?: FindingCode
 }
@@ -121,8 +124,8 @@ export interface Remedy {
   /** Present if Millrace can apply the fix. The CLI prints it as a line to copy, and the dashboard shows it as a button. */
   readonly action?: RemedyAction
   /**
-   * Present if messages keep becoming dead letters until you pause the queue that `action` names. The CLI and the
-   * dashboard offer that pause first.
+   * Present if more messages will become dead letters unless you first pause the queue that `action` names. The CLI and
+   * the dashboard then offer that pause before the fix.
    */
   readonly pauseFirst?: true
 }
@@ -133,8 +136,10 @@ export interface Remedy {
  */
 export type RemedyAction =
   /**
-   * Resumes the queue or the key. With `keepPause`, it only ends a cooldown or a key's outage delays. Otherwise it
-   * includes the `pausesTotal` of `stats()`, so that a newer pause can be detected.
+   * Resumes the queue, or the key `key`. With `keepPause`, a manual pause stays in effect, and the action ends only
+   * automatic waits: the cooldown after a `RetryAfter`, or the delays of a key during an outage. Without `keepPause`,
+   * the action includes `pausesTotal`, the count of pauses from `stats()`, so that a tool can detect whether someone
+   * has paused again since.
    */
   | {
       readonly verb: 'resume'
@@ -142,7 +147,9 @@ export type RemedyAction =
       readonly key?: string
       readonly keepPause?: true
       readonly pausesTotal?: number
-      /** How many of the `pausesTotal` pauses are still in effect. */
+      /**
+       * How many pauses are in effect now. By contrast, `pausesTotal` counts all pauses since the queue was created.
+       */
       readonly pausedCount?: number
     }
   /** Retries one message: call `queue.retry(id, { expect })`. */
@@ -187,8 +194,9 @@ export type RemedyAction =
   | { readonly verb: 'resume-workflow' | 'wake-runs'; readonly workflow: string; readonly pausesTotal?: number }
 
 /**
- * A remedy that sends a value to a run whose `step` is waiting for one. Pass `instance` and `step` in the `expect`
- * option of the `send` or `post` call.
+ * A suggested fix for a workflow run that is waiting in `run.waitFor()` or `run.receive()`: send it a value with
+ * `workflow.send()` or `workflow.post()`. Pass `{ instance, step }` as the `expect` option of that call, so that only
+ * this wait can get the value.
  */
 export interface ValueAction {
   readonly verb: 'send' | 'post'
@@ -196,7 +204,10 @@ export interface ValueAction {
   readonly id: string
   readonly instance: string
   readonly step: string
-  /** The value names that the step is waiting for. If there are several, a person must choose one. */
+  /**
+   * The names under which the waiting step accepts a value, as passed to `run.waitFor()` or `run.receive()`. If there
+   * are several names, a person must choose which to send.
+   */
   readonly names: readonly string[]
 }
 

@@ -6,15 +6,16 @@
 /**
  * What an unfinished workflow run is waiting for.
  *
- * - `'no-worker'`: the queue or the child workflow of a step has no worker. Or the run could continue, but its own
- *   workflow has no worker.
+ * - `'no-worker'`: no worker is running for the queue or the child workflow to which a step has sent its work, or for
+ *   the run's own workflow.
  * - `'pause'`: the queue or the child workflow of a step is paused.
  * - `'retry'`, `'outage'`, `'bug'`: a step has failed, and waits for its next attempt, for a service, or for a bug fix.
- * - `'blocked-child'`: a child run is blocked.
+ * - `'blocked-child'`: a child run cannot continue, for example because the deployed code does not match its stored
+ *   steps.
  * - `'long-call'`: the message of a step has been running for minutes without progress, or waits behind such messages.
  * - `'any'`: any of the above.
- * - `'value'`: the run can continue only after a `send` or a `post`.
- * - `'turn'`: the run's delay is over, but it is still queued behind a limit of the workflow.
+ * - `'value'`: the run can continue only after it gets a value from `workflow.send()` or `workflow.post()`.
+ * - `'turn'`: the run is due, but a concurrency or rate limit of the workflow keeps it queued.
  */
 export type HeldBy =
   'no-worker' | 'pause' | 'retry' | 'outage' | 'bug' | 'blocked-child' | 'long-call' | 'any' | 'value' | 'turn'

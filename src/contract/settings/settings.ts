@@ -1,7 +1,7 @@
 /**
- * The types and default values of a queue's shared settings, such as `maxDeliveries` and `limits`. The store keeps them
- * with the queue, so they apply to all processes. The engine, the backends and the tools all take their defaults from
- * here.
+ * Declares the types and default values of a queue's shared settings, such as `maxDeliveries` and `limits`. The store
+ * keeps them with the queue, so they apply to all processes. The engine, the backends and the tools all take their
+ * defaults from here.
  */
 
 export interface SharedSettings {
@@ -36,16 +36,17 @@ export interface SharedSettings {
  * it.
  */
 export interface Override {
-  /** The value that the processes' `QueueOptions` declare for this setting. */
+  /** The value that the application's code passes for this setting to `new Queue()`. */
   readonly declared: unknown
   /**
-   * The value that `configure()` has stored. If the store now has a different value, an earlier release has changed the
-   * setting, and this record no longer applies.
+   * The value that `queue.configure()` has stored for this setting. If the store now has a different value, a process
+   * with an older Millrace release has changed the setting since, and this record of the override no longer applies.
    */
   readonly configured?: unknown
   /**
-   * The fields that a process's `QueueOptions` have explicitly set to their default values. A record without
-   * `configured` exists only to keep this list.
+   * The names of the setting's fields that a process has explicitly passed to `new Queue()`, with values that equal the
+   * defaults. If `queue.configure()` has not changed the setting, the record has no `configured`, and exists only to
+   * keep this list.
    */
   readonly named?: readonly string[]
 }
@@ -90,8 +91,9 @@ export interface PerKey {
   /** The maximum number of messages of one key that are claimed at once. `null` means no limit. */
   readonly concurrency: number | null
   /**
-   * What a failed message does to its key while it waits for its retry. With `'wait'`, it keeps its position, and
-   * blocks a key whose `concurrency` is 1. With `'pass'`, later messages of the key continue.
+   * Whether a failed message blocks the later messages of its key while it waits for its retry. With `'wait'`, the
+   * failed message keeps its position, so under `perKey.concurrency: 1` the later messages wait for it. With `'pass'`,
+   * the later messages continue.
    */
   readonly whenFailed: 'wait' | 'pass'
   /** The maximum number of ready, delayed and claimed messages of one key. Absent or `null` means no limit. */
@@ -99,13 +101,13 @@ export interface PerKey {
 }
 
 /**
- * The limits of one key, for `queue.setKeyLimits()`. Each overrides a per-key limit of the queue, and has no effect
- * while the queue does not have that limit.
+ * The limits of one key, for `queue.setKeyLimits()`. Each field overrides a per-key limit of the queue for that key. A
+ * field has no effect while the queue does not have the limit that it overrides.
  */
 export interface KeyLimits {
   /**
-   * Overrides `perKey.concurrency`. A value of 1 keeps the key's messages in order through an outage only if the
-   * queue's own `perKey.concurrency` is also 1.
+   * Overrides the queue's `perKey.concurrency` for this key. With 1, the key's messages run in order. During an outage
+   * of a service, however, they keep their order only if the queue's own `perKey.concurrency` is also 1.
    */
   readonly concurrency?: number
   /**
@@ -161,8 +163,8 @@ export interface Limits {
 }
 
 /**
- * How long a queue keeps the outcomes of finished messages, and its dead letters. While it keeps either, a new message
- * with the same id is a duplicate.
+ * How long a queue keeps its dead letters, and the outcomes of its finished messages (small records of how each message
+ * ended). While the queue has a dead letter or an outcome with some id, a new message with that id is a duplicate.
  *
  * A dead letter that exceeds `deadMs` or `maxDead` is deleted permanently, as by `deadLetters.purge`, and counts in the
  * `trimmedTotal` of `stats()`. An idle worker also deletes old dead letters, on PostgreSQL within a minute.
@@ -171,13 +173,16 @@ export interface Retention {
   /** How long an outcome is kept, in milliseconds. */
   readonly outcomesMs: number
   /**
-   * How many outcomes are kept. The oldest is forgotten first. Default 200,000.
+   * How many outcomes (records of how a message ended) the queue keeps. The oldest outcome is deleted first. Default
+   * 200,000.
    *
-   * Their results may take 200 MB in total, or `maxOutcomes` × 1 kB if that is more. So a large result counts as
-   * several outcomes. Without its result, an outcome takes about 500 bytes in memory, and 150 on Redis.
+   * The results that are stored with the outcomes may take 200 MB in total, or `maxOutcomes` × 1 kB if that is more. So
+   * a large result counts as several outcomes. Without its result, an outcome takes about 500 bytes in memory, and 150
+   * on Redis.
    *
-   * The default, unlike any other number, is lowered when the store is short of memory. The store's capacity is that of
-   * the Redis server, or a third of the heap for the memory backend:
+   * If you keep the default, the queue keeps fewer outcomes when the store is short of memory. Any other number is
+   * never lowered. In the following rules, the capacity is the memory of the Redis server, or a third of the heap for
+   * the memory backend:
    *
    * - While less than a quarter of the capacity is free, a queue's outcomes may take only a quarter of the free space.
    * - A queue still keeps at least 1,000 outcomes in memory, or 200 kB of them on Redis.
@@ -189,13 +194,15 @@ export interface Retention {
   /**
    * How many dead letters are kept. The oldest is deleted first. Default, or `null`: no limit.
    *
-   * A deleted dead letter leaves no trace. If the `history` has an earlier message with its id, `get` shows that message.
+   * A deleted dead letter leaves no trace. So `queue.get(id)` no longer finds it, and may instead return an earlier
+   * message with the same id from the `history`.
    */
   readonly maxDead?: number | null
 }
 
 /**
- * The largest `priority`, and so the last in the order of delivery. A larger one causes an `InvalidOptionError`.
+ * The largest allowed `priority` number. Lower numbers are delivered first, so this is the least urgent priority. A
+ * larger number causes an `InvalidOptionError`.
  * @limit A message
  */
 export const MAX_PRIORITY = 65_535

@@ -55,13 +55,17 @@ export abstract class BaseBackend implements Backend {
 
   protected abstract createDriver(queue: string): QueueDriver & TidiedDriver
   /**
-   * Returns the wake-up hints of a queue. The backend listens to its store only while the observable has a subscriber.
+   * Returns an Observable of notifications that a queue has changed in the store, which wake its waiting consumers. The
+   * backend listens to its store only while the Observable has a subscriber.
    */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
   /** Lists the names of the stored queues. With `isFresh`, it must bypass any cache. */
   protected abstract queueNames(isFresh?: boolean): Promise<Iterable<string>>
   protected readSpace?(): Promise<StoreSpace | undefined>
-  /** Called when the last queue has closed. The next queue connects again, unless the backend is closed. */
+  /**
+   * Closes the connection to the store. It is called when the last open queue has closed. If a queue is opened later,
+   * the backend connects again, unless the backend itself was closed.
+   */
   protected abstract disconnect(): Promise<void>
 
   open(queue: string, owner: BackendOwner): QueueDriver {
@@ -101,9 +105,9 @@ export abstract class BaseBackend implements Backend {
   }
 
   /**
-   * Emits a warning, at most once per backend for the same text. It goes to the oldest open queue object, or to
-   * `process.emitWarning` if no queue object accepts it. If `queue` is given, only objects of that queue are
-   * considered.
+   * Emits a warning. The backend emits the same text at most once. The warning goes to the `onWarning` of the oldest
+   * open `Queue` object, or to `process.emitWarning` if no `Queue` object accepts it. If the argument `queue` is given,
+   * only the `Queue` objects with that name are considered.
    */
   warn(code: WarningCode, message: string, queue?: string): void {
     const text = queue === undefined ? message : `queue ${describeValue(queue)}: ${message}`
@@ -117,8 +121,8 @@ export abstract class BaseBackend implements Backend {
   }
 
   /**
-   * Tells the open objects of the given queues that the store is busy but responding, so that they do not mistake their
-   * waiting calls for an outage.
+   * Tells the open `Queue` objects with these names that the store is busy but still responding. Their waiting calls
+   * then do not time out as if the store were down.
    */
   reportProgress(queues: ReadonlySet<string>): void {
     for (const [driver, owner] of this.#owners)
@@ -201,7 +205,7 @@ export abstract class BaseDriver {
     if (error) throw error
   }
 
-  /** The error for a request after the close. `undefined` while the driver is open. */
+  /** The error with which requests reject after the driver has been closed. `undefined` while the driver is open. */
   protected closedError(): ClosedError | undefined {
     if (!this.backend.isOpen) return this.backend.closedError()
     return this.#isOpen ? undefined : new ClosedError(`queue ${describeValue(this.queue)}`)

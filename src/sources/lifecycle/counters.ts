@@ -18,8 +18,9 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   bytes: number
   readyBytes: number
   /**
-   * Sequence numbers of the latest arrival, claim (`fence`), dead letter (`deaths`) and finished message (`ends`).
-   * `ends` skips numbers after a large result: see `weightOf`.
+   * The sequence number of the latest message to arrive in the queue. The next three fields are sequence numbers too:
+   * `fence` of the latest claim, `deaths` of the latest dead letter, and `ends` of the latest finished message. A large
+   * result counts as several outcomes towards the retention limit, so `ends` can skip numbers (see `weightOf`).
    */
   arrivals: number
   fence: number
@@ -28,20 +29,24 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   /** When the latest message arrived. This value never decreases, even if the clock is set back. */
   latestArrivalAt: number
   /**
-   * Outcomes numbered up to `forgotten`, or older than `forgottenBefore`, count as deleted. Storing both keeps those
-   * outcomes from reappearing when the retention is increased.
+   * The outcomes (records of finished messages) whose sequence number is at most `forgotten` count as deleted, even if
+   * the store has not removed them yet. So do the outcomes from before the time `forgottenBefore`. Both limits are
+   * stored, so that raising the `retention` setting does not bring those outcomes back.
    */
   forgotten: number
   forgottenBefore: number
-  /** When the queue next checks its follow-ups. 0 if it has none. */
+  /**
+   * When the queue next checks its follow-ups: messages that were enqueued with `ifExists: 'again'`, and wait for a
+   * running message with the same id. 0 if the queue has no follow-ups.
+   */
   followUpsDueAt: number
   /** How many dead letters the `retention` setting has deleted. They are also counted in `purged`. */
   trimmed: number
   /** The total number of failed attempts. */
   failed: number
   /**
-   * How often the queue or one of its keys was paused. `endedRetries` counts the waiting retries that `endRetries` has
-   * promoted or dead-lettered.
+   * How often the queue or one of its keys was paused. The next field, `endedRetries`, counts the failed messages that
+   * `QueueDriver.endRetries` has made ready early or turned into dead letters.
    */
   pauses: number
   endedRetries: number

@@ -27,7 +27,7 @@ export abstract class QueueStorage {
   abstract readonly counters: Counters
   /** The settings that a process has set. The store keeps only these. */
   explicitSettings: Partial<SharedSettings> = {}
-  /** The explicit settings, and the defaults for all others. */
+  /** The effective settings: those that a process has set explicitly, and the defaults for all others. */
   settings = NO_SETTINGS
   abstract isPaused: boolean
   /**
@@ -36,40 +36,53 @@ export abstract class QueueStorage {
    */
   readonly gate: QueueGate = newGate()
 
-  /** Replaces these settings. If the ageing changes, the ready messages and their key queues get new sort keys. */
+  /**
+   * Replaces the given settings. If the `ageing` setting changes, the store must recompute the sort order of the ready
+   * messages and of their keys.
+   */
   abstract configure(changes: Partial<SharedSettings>): void
   /** The message or the outcome that is stored under an id. */
   abstract read(id: string): Message | undefined
   /**
-   * Lists up to `limit` messages of a state, sorted by `positionIn`, starting after the position `after`. Once the
-   * listed messages total `maxBytes`, a store may omit the payloads of the rest.
+   * Lists up to `limit` messages of a state, in their sort order, starting after the sort key `after`. The function
+   * `positionIn` defines the sort key for each state. Once the listed messages total `maxBytes`, a store may omit the
+   * payloads of the remaining messages.
    */
   abstract list(state: Listed, limit: number, after?: readonly number[], maxBytes?: number): readonly Message[]
   /**
-   * The newest dead letters, newest first. With `before`, only those with a lower number. A store may leave out their
-   * payloads.
+   * Returns the newest dead letters, newest first. With `before`, it returns only those whose sequence number is lower.
+   * A store may leave out their payloads.
    */
   abstract lastDead(limit: number, before?: number): readonly Message[]
   /** Counts the ready messages that are ahead of the given ready message. */
   abstract countAhead(message: Message): number
   /** The ready message that arrived first, whatever its priority. */
   abstract oldestReady(): Message | undefined
-  /** The message with the earliest `dueAt`. `undefined` if no message has one. */
+  /**
+   * Returns the message whose delay, lease or time to live expires first, which has the earliest `dueAt`. `undefined`
+   * if no message has such a deadline.
+   */
   abstract nextDue(): Message | undefined
   /** Deletes roughly up to `limit` outcomes that are past their retention. Returns whether more may be left. */
   abstract forgetOutcomes(limit: number): boolean
   /**
-   * Creates the token for the claim that was just assigned `counters.fence`. The token must contain `secret`, and must
-   * never be reused.
+   * Creates the token with which the consumer of a new claim proves that it holds the message. The claim's sequence
+   * number is the current `counters.fence`. The token must contain `secret`, and must never be reused.
    */
   abstract newToken(secret: string, message: Message): string
   /** Stores a message whose id is free. */
   protected abstract insert(message: Message): void
-  /** Removes a message from the list of its state, before its fields change. */
+  /**
+   * Removes a message from the index of its current state, such as the list of ready messages. This is called before
+   * the message's fields change, and is followed by `attach` or `delete`.
+   */
   protected abstract detach(message: Message): void
-  /** Stores the fields of a detached message, and adds it to the list of its new state. */
+  /**
+   * Stores the changed fields of a message that `detach` has removed from its index, and adds the message to the index
+   * of its new state.
+   */
   protected abstract attach(message: Message): void
-  /** Deletes a detached message. */
+  /** Deletes a message that `detach` has already removed from the index of its state. */
   protected abstract delete(message: Message): void
 
   /**
@@ -91,17 +104,23 @@ export abstract class QueueStorage {
     return this.nextDue()?.dueAt ?? NEVER
   }
 
-  /** The key queues. `undefined` unless the present settings give each key a key queue: see `hasKeyQueues`. */
+  /**
+   * The storage for the state of each message key, which the round-robin between keys needs. `undefined` unless the
+   * queue has `perKey` or a per-key `rate` (see `hasKeyQueues`).
+   */
   get keyQueues(): KeyQueueStore | undefined {
     return undefined
   }
 
-  /** The limits of single keys, under any settings. Only stores with the feature `keyLimits` have them. */
+  /**
+   * The storage for the limits that `setKeyLimits` gives to individual keys. It is available whatever the queue's
+   * settings are, but only in stores with the feature `keyLimits`.
+   */
   get keyLimits(): KeyLimitStore | undefined {
     return undefined
   }
 
-  /** The finished messages. Only stores with the feature `history` have them. */
+  /** The storage for the queue's history of finished messages. `undefined` in a store without the feature `history`. */
   get history(): HistoryStore | undefined {
     return undefined
   }
@@ -113,8 +132,9 @@ export abstract class QueueStorage {
   groups?(): Iterable<string>
   countGroups?(topic: string): number
   /**
-   * Lists the retries in a state, without payloads, sorted by `positionOfRetry`. Only stores with an index of retries
-   * implement `listRetries` and `countRetries`.
+   * Lists the failed messages that wait for a retry and are in the given state, without payloads. They are sorted by
+   * their due time (see `positionOfRetry`). Only stores with an index of retries implement `listRetries` and
+   * `countRetries`.
    */
   listRetries?(state: RetryState, limit: number, after?: readonly number[]): readonly Message[]
   countRetries?(): RetryCount
@@ -134,14 +154,14 @@ export abstract class QueueStorage {
   onUse?(): void
 
   /**
-   * Whether this operation has reached the store's maximum transaction size. If so, the remaining upkeep is left for
-   * the next operation.
+   * Whether this operation has reached the store's maximum transaction size. If so, remaining housekeeping, such as
+   * processing expired delays and leases, is left for the next operation.
    */
   get isFull(): boolean {
     return false
   }
 
-  /** Above this number, `countAhead` need not be exact. */
+  /** The number at which `countAhead` may stop counting the messages ahead of a ready message. */
   get maxAhead(): number {
     return Number.POSITIVE_INFINITY
   }

@@ -11,18 +11,18 @@ export interface CrashFinding {
    *
    * - `'replay'`: the workflow function is not deterministic. Given the same step results, it made a different call, or
    *   returned or threw something different.
-   * - `'twice'`: a step ran again, and was not idempotent. Also used for two mistakes with `undoneBy` effects: a
-   *   fallback effect followed an effect that happened although its step failed, or two effects share an idempotency
-   *   key.
+   * - `'twice'`: a step ran again, and was not idempotent. This kind also covers two mistakes with effects that need an
+   *   undo (`undoneBy`). In the first, a step failed after its effect had happened, such as a charge, and the workflow
+   *   then caused a fallback effect, such as a second charge. In the second, two effects share an idempotency key.
    * - `'undo'`: the run failed or was cancelled, and an effect was not undone, or an undo failed.
-   * - `'stuck'`: the sweep cannot continue, because the run never ends, behaves differently from case to case, or has a
-   *   step that waits for real time.
+   * - `'stuck'`: `crashSweep` cannot continue, because the run never ends, behaves differently from case to case, or
+   *   has a step that waits for real time.
    * - `'check'`: your `check` or `outside` callback threw, the run failed without any injected fault, or a result could
    *   not be stored.
    */
   readonly kind: 'replay' | 'twice' | 'undo' | 'stuck' | 'check'
   /**
-   * The step at fault, or else the step at which the sweep injected its fault. A name such as `pay/charge` means the
+   * The step at fault, or else the step at which `crashSweep` injected its fault. A name such as `pay/charge` means the
    * step `charge` of the child workflow `pay`.
    */
   readonly step: string | undefined

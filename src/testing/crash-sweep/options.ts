@@ -20,7 +20,7 @@ import { parsePlan } from './plan.ts'
 export type SweptFunction<I, O> = (run: Run, input: I) => O | PromiseLike<O>
 
 /**
- * Options for a workflow or task that `crashSweep` creates. The sweep supplies the backend and the worker's abort
+ * Options for a workflow or task that `crashSweep` creates. `crashSweep` supplies the backend and the worker's abort
  * signals itself.
  */
 export interface SweptOptions<Options = WorkflowOptions, WorkOptions = WorkflowWorkOptions> {
@@ -33,8 +33,8 @@ export interface SweptOptions<Options = WorkflowOptions, WorkOptions = WorkflowW
 /** The options of `crashSweep`. `F` is the type of your fakes, `I` is the workflow's input, and `O` is its result. */
 export interface CrashSweep<F, I, O> extends SweptOptions {
   /**
-   * Creates the fakes of your external services, once for each case. The fakes keep their state when a worker crashes,
-   * as real services do.
+   * Creates the fakes of your external services, once for each test case that `crashSweep` generates. The fakes keep
+   * their state when a worker crashes, as real services do.
    */
   readonly fakes?: (helpers: FakeHelpers) => F
   /**
@@ -46,14 +46,14 @@ export interface CrashSweep<F, I, O> extends SweptOptions {
   readonly input?: NoInfer<I>
   /**
    * Simulates the rest of your application, for example by sending a value that the workflow waits for. It is called
-   * when the run starts, and the sweep never crashes it.
+   * when the run starts, and `crashSweep` never crashes it.
    */
   readonly outside?: (helpers: OutsideHelpers, fakes: F) => unknown
   /**
-   * Your own assertions, called after each case, in real time. Throw if the result is wrong. Check `status.state`
-   * first, because some cases fail or cancel the run on purpose.
+   * Your own assertions, called after each test case that `crashSweep` generates, in real time. Throw if the result is
+   * wrong. Check `status.state` first, because some cases fail or cancel the run on purpose.
    *
-   * Without `check`, the sweep requires that the run does not fail when no fault is injected.
+   * Without `check`, `crashSweep` requires that the run does not fail when no fault is injected.
    */
   readonly check?: (result: CaseResult<F, O>) => unknown
   /**
@@ -75,8 +75,8 @@ export interface EffectOptions {
    * The name of the effect that compensates this one, such as `'refund'` for a charge. If the run fails or is
    * cancelled, that effect must follow. By default, an effect needs no undo.
    *
-   * The sweep also reports if another effect with `undoneBy` is used as a fallback after this one has happened, or
-   * shares its idempotency key.
+   * `crashSweep` also reports two mistakes that involve a second effect with `undoneBy`. The workflow causes the second
+   * effect as a fallback, although this effect has already happened. Or both effects have the same idempotency key.
    */
   readonly undoneBy?: string | undefined
   /**
@@ -92,7 +92,7 @@ export interface FakeHelpers {
    * arguments in `name`, as in `'charge 10'`. If your fake has state, change that state in the `apply` callback.
    *
    * Resolves to the result of `apply`. If `apply` throws, the call rejects, and no effect is recorded. It also rejects
-   * if the sweep injects a failure here, before or after the effect. It never settles in a worker that has crashed.
+   * if `crashSweep` injects a failure here, before or after the effect. It never settles in a worker that has crashed.
    *
    * @example
    * ```ts
@@ -106,7 +106,7 @@ export interface FakeHelpers {
 
 /**
  * Helpers for creating the tasks and child workflows that your workflow passes to `run.step`, `run.map` and `run.undo`.
- * Their handlers run in the same simulated worker, so the sweep crashes them too.
+ * Their handlers run in the same simulated worker, so `crashSweep` crashes them too.
  */
 export interface WorkerHelpers {
   readonly task: <I, O>(

@@ -8,12 +8,13 @@ import { countsOf, type Step } from '../stored/step.ts'
 export const MIN_PROGRESS_MS = 250
 
 /**
- * The progress of a map with two or more inputs. `ended` counts all finished inputs, including the `failures`, which
- * are the inputs that failed or were cancelled.
+ * An event of `workflow.watch()` that reports the progress of a `run.map()` or `run.mapSettled()` step with two or more
+ * inputs. `ended` counts all finished inputs, including the `failures`, which are the inputs that failed or were
+ * cancelled.
  *
- * The event is emitted at most four times a second while the counts change. The last one before `step-ended` has the
- * final counts. Progress is not stored, so the event repeats the `number` of the previous event, and a watcher that
- * starts late gets only the latest progress.
+ * The event is emitted at most four times a second while the counts change. The last progress event before `step-ended`
+ * has the final counts. Progress is not stored, so the event repeats the `number` of the previous event, and a watcher
+ * that starts late gets only the latest progress.
  */
 export interface MapProgress {
   readonly type: 'progress'

@@ -9,9 +9,11 @@ import { hasBegun, isQueued, type RunRecord } from '../stored/record.ts'
 /** Why a run is waiting to begin, or is waiting for a concurrency slot in order to continue. */
 export interface Queued {
   /**
+   * Why the run is waiting:
+   *
    * - `'delay'`: the run's `delayMs` has not passed, or its `runAt` has not come.
-   * - `'perKey'`, `'maxRunning'`, `'rate'`: this limit is holding the run back. `workflow.list()` reports `'turn'`
-   *   instead.
+   * - `'perKey'`, `'maxRunning'`, `'rate'`: this limit of the workflow is holding the run back. `workflow.list()` does
+   *   not distinguish these three reasons, and reports `'turn'` instead.
    * - `'turn'`: the run is waiting behind other runs, or for a worker.
    */
   readonly reason: 'delay' | 'perKey' | 'maxRunning' | 'rate' | 'turn'

@@ -5,7 +5,10 @@
 import type { SlotPolicy } from './options.ts'
 import type { Timetable } from './timetable.ts'
 
-/** A range of occurrences that were not sent, from `firstAt` to `lastAt` inclusive. */
+/**
+ * A range of a schedule's occurrences (scheduled times) for which no message was sent and no run was started, from
+ * `firstAt` to `lastAt` inclusive.
+ */
 export interface Skipped {
   /**
    * Why the occurrences were skipped:

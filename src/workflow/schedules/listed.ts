@@ -15,7 +15,10 @@ export interface ListedSchedule {
   readonly options: ScheduleOptions
   /** The scheduled time of the last occurrence that was sent. */
   readonly lastAt: number | undefined
-  /** The last message that `runNow()` sent. It does not count as an occurrence. */
+  /**
+   * The last message that was sent manually, by `schedules.runNow()`. Such a message does not count as a regular
+   * occurrence of the schedule.
+   */
   readonly manual: { readonly queue: string; readonly id: string; readonly at: number } | undefined
   /**
    * The time of the next occurrence. It is in the past if that occurrence is overdue, and `Infinity` if no occurrence
@@ -25,7 +28,8 @@ export interface ListedSchedule {
   /** Why a worker could not send the next occurrence, for example because the queue is full. */
   readonly lastError: string | undefined
   /**
-   * With `overlap: 'skip'`: the unfinished message or run because of which the schedule skipped its last occurrence.
+   * Present if the schedule has `overlap: 'skip'`, and skipped its last occurrence because its previous message or run
+   * had not finished. Identifies that message or run.
    */
   readonly skipsFor?: { readonly queue: string; readonly id: string }
   /** When the schedule was paused. Absent if it is not paused. */

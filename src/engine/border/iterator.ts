@@ -11,9 +11,9 @@ import type { Caller } from './callers.ts'
 /**
  * The async iterator of a flow, which serves `for await` loops, Node streams and Web Streams.
  *
- * When a loop exits, the deliveries that its body has not settled count as failed. A stream reads ahead, so only one of
- * its deliveries fails: the one that `blame` has named, or else the oldest. At an abort, none fails. The other
- * deliveries are released.
+ * When a loop exits, the deliveries that its body has not settled count as failed. A stream reads ahead, so most of its
+ * unsettled deliveries were never processed. When a stream ends early, only one delivery fails: the one that was passed
+ * to `blame`, or else the oldest. The others are released. If the stream is aborted, all are released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   readonly read: (scope: Scope) => Reader<T>
@@ -25,8 +25,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   #isLeft = false
   #isDone = false
   /**
-   * Where the loop settles its deliveries. `'body'` means that each pass has settled only its own, so an unsettled
-   * delivery was probably skipped.
+   * Where the loop has settled its deliveries so far. `'body'` means that each iteration has settled its own delivery,
+   * so a delivery that stays unsettled was probably forgotten. `'background'` means that some delivery was settled
+   * after its iteration.
    */
   #settlesIn: 'unknown' | 'body' | 'background' = 'unknown'
   #blamed: { readonly deliveries: Deliveries; readonly error: unknown } | undefined
@@ -63,14 +64,15 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Leaves the loop or the stream, gives its unsettled deliveries back, and stops the consumers. A Web Stream passes
-   * the reason of its cancel.
+   * Called when a loop exits early, or a stream is closed. Fails or releases the unsettled deliveries, and stops the
+   * flow's consumers. A Web Stream passes the reason for which it was cancelled.
    */
   async return(reason?: unknown): Promise<Result<T>> {
     if (reason instanceof Error || this.caller !== 'loop') return this.#endStream(reason)
     this.#leave()
     for (const { root } of this.#inFlight) root.holdsUp = true
-    // Fails the deliveries before it stops the consumer. Otherwise the stop would release them.
+    // Fail the deliveries before stopping the consumer, because the consumer's shutdown would release them without
+    // counting an attempt.
     await Promise.all([...this.#inFlight].map((delivery) => delivery[Symbol.asyncDispose]()))
     await this.#reader?.return()
     await this.scope.closed()
@@ -78,15 +80,18 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Gives the unsettled deliveries back, and rethrows the error. `Readable.from` calls this when its stream is
-   * destroyed with an error.
+   * Fails one unsettled delivery unless the error is an abort, releases the others, and rethrows the error.
+   * `Readable.from` calls this when its stream is destroyed with an error.
    */
   async throw(error: unknown): Promise<Result<T>> {
     await this.#releaseInFlight(isAbortError(error) ? undefined : () => error)
     throw error
   }
 
-  /** Records the deliveries at which a reader of the stream has failed. One of them fails when the stream ends. */
+  /**
+   * Records which deliveries were being processed when code that reads the stream threw `error`. When the stream ends,
+   * the first of them that is still unsettled counts as failed.
+   */
   blame(deliveries: Deliveries, error: unknown): void {
     this.#blamed ??= { deliveries, error }
   }
@@ -105,16 +110,19 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   async #endStream(reason: unknown): Promise<Result<T>> {
-    // After the last value, the writer may still be working on its buffer. The consumer's shutdown limits how long that
-    // takes.
+    // The stream has ended normally, but the `Writable` that it is piped to may still be working on buffered
+    // deliveries. Wait for them. The consumer's shutdown limits how long that takes.
     if (reason === undefined && this.#isDone) await this.scope.closed()
     else if (reason === undefined) await this.#releaseInFlight((id) => new UnsettledError(id))
-    // A reason that is no object, such as 'SIGTERM', can only come from a signal, so it fails no message.
+    // A reason that is not an object, such as 'SIGTERM', must be the reason of an abort signal, so no message fails.
     else await this.#releaseInFlight(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
     return DONE
   }
 
-  /** Releases the unsettled deliveries. With `errorOf` or after `blame`, one fails instead. */
+  /**
+   * Releases the unsettled deliveries, except that one of them may fail instead: a delivery that was passed to `blame`,
+   * or else the oldest if `errorOf` is given.
+   */
   async #releaseInFlight(errorOf: ((id: string) => unknown) | undefined): Promise<void> {
     const unsettled = [...this.#inFlight].filter(({ settled }) => !settled)
     const blamed = this.#blamed
@@ -130,8 +138,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Restarts the stall timers after a stream has settled a delivery, because the other deliveries have moved up in its
-   * buffers.
+   * Call it when a stream has settled a delivery. Restarts the timers that warn about a forgotten ack, because the
+   * other deliveries in the stream's buffers are evidently making progress.
    */
   #onWritten(): void {
     for (const { held } of this.#inFlight) held.reporter.onMoved()
@@ -143,9 +151,11 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Closes the reader when the flow has ended. A loop calls no `return()` in that case, but a consumer upstream of an
-   * operator such as `take` waits for that call. Throws the error of an interruption, except for a sink, which throws
-   * it after its own clean-up.
+   * Closes the reader when the flow has ended. A `for await` loop does not call `return()` in that case, but a consumer
+   * upstream of an operator such as `take` waits for that call.
+   *
+   * If the shutdown of `runWorker` has stopped this flow as a side effect, throws an error, so that the program does
+   * not assume that the work is done. A sink throws that error itself, after its clean-up.
    */
   #onDone(): Result<T> | Promise<never> {
     const { interruption, options } = this.scope
@@ -155,8 +165,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Rethrows the error of the flow. After an abort, first waits until the other sources of a `merge` have released
-   * their messages, unless the loop holds deliveries that its `catch` may settle.
+   * Rethrows the flow's error. If the error is an abort, first waits until the flow's other sources have released their
+   * messages. It does not wait if the loop has unsettled deliveries, because the loop's `catch` block may still want to
+   * settle them.
    */
   async #onError(error: unknown): Promise<never> {
     if (isAbortError(error) && [...this.#inFlight].every(({ settled }) => settled)) {
@@ -175,7 +186,7 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     )
   }
 
-  /** Releases a value that came after the loop was left. */
+  /** Releases the messages of a value that arrived after the loop had exited. */
   #release(value: T): Result<T> {
     for (const { held } of deliveriesOf(value)) held.release()
     return DONE
@@ -205,7 +216,10 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 }
 
-/** Fails a delivery. If its policies decide within this turn, fulfils without waiting for the store. Never rejects. */
+/**
+ * Fails a delivery, and resolves when the failure policies have decided between a retry and a dead letter. If they
+ * decide within this turn of the event loop, it does not wait for the store's confirmation. Never rejects.
+ */
 async function failUntilDecided(delivery: DeliveryHandle<unknown>, error: unknown): Promise<void> {
   const { held } = delivery
   const failed = delivery.fail(error).catch(() => {})

@@ -26,7 +26,7 @@ import { BaseFlow, DerivedFlow } from './flow.ts'
 import { LaneShare } from './rxjs/lane-share.ts'
 import { Offers } from './rxjs/offers.ts'
 
-/** The sources that have run without an `until` and without a signal. */
+/** The sources that were started without an `until` and without a signal, and so never end by themselves. */
 const endlessSources = new WeakList<Pick<Source<never>, 'interrupt'>>()
 
 /** Stops all running sources of the process that have neither an `until` nor a signal, and so would never end. */
@@ -39,10 +39,13 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   readonly options: SourceOptions
   readonly events = new EventStream()
   readonly consumers = new Set<Consumer<T>>()
-  /** The counts of the consumers that have closed. */
+  /** The summed shutdown statistics, such as the number of released messages, of this source's closed consumers. */
   #released = NOTHING_RELEASED
   #isStopped = false
-  /** The consumers without an `until` and without a signal, each with its scope. */
+  /**
+   * The consumers that never end by themselves, because they have no `until` and no signal, each with the context of
+   * its flow.
+   */
   #endless: Map<Consumer<T>, Scope> | undefined
   /** One promise for each consumer, which fulfils when its subscriber, if any, has been told of the end. */
   readonly #ending = new Map<Consumer<T>, Promise<unknown>>()
@@ -62,7 +65,7 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
     checkOptions(bounds, 'stop', stopBounds)
     this.#isStopped = true
     await Promise.all([...this.consumers].map((consumer) => consumer.stop(bounds)))
-    // Otherwise `stop()` would fulfil before subscribers get `complete`.
+    // Also wait until the subscribers have got their `complete`, so that `stop()` does not resolve before that.
     await Promise.all(this.#ending.values())
     return this.#released
   }
@@ -74,8 +77,9 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
   }
 
   /**
-   * Stops the consumers that have neither an `until` nor a signal. A consumer that is already stopping ends as its
-   * program has chosen, without an interruption error.
+   * Stops the consumers that would never end, because they have neither an `until` nor a signal. It is called when a
+   * signal shuts down the last `runWorker`. Their flows may then throw, to show that their work is unfinished, unless
+   * the program had already stopped them.
    */
   async interrupt(): Promise<void> {
     const ends = [...(this.#endless ?? [])].map(async ([consumer, scope]) => {
@@ -137,9 +141,10 @@ export class Source<T> extends BaseFlow<Delivery<T>> implements QueueSource<T> {
 }
 
 /**
- * Stops the consumer at the signals of `source(gracefulShutdown())`. An ordinary `signal` would end it with an
- * `AbortError`. If that were uncaught, the first loop's error would terminate the process while another loop still
- * holds a message. So only a source with `until` gets an error, because its normal end would mean "done".
+ * Stops the consumer at the signals of `source(gracefulShutdown())`. Unlike an ordinary `signal`, they end the flow
+ * without an `AbortError`. Such an error is usually uncaught, so the first loop to stop would terminate the process
+ * while another loop still holds a message. Only a source with `until` gets an error, because a normal end would
+ * suggest that its queue is empty.
  */
 function stopAtShutdown<T>(consumer: Consumer<T>, { signal, killSignal, until }: SourceOptions): void {
   const ending = until && { error: (cancelled: Error) => cancelled }

@@ -17,7 +17,7 @@ import { hasReturnedOften } from '../claim/repeats.ts'
 import type { AnyDelivery, Deliveries } from '../delivery/delivery.ts'
 import { deliveriesOf } from '../delivery/stream-values.ts'
 
-/** Names the deliveries at which a reader has failed. */
+/** A callback that is told which deliveries were being processed when code that reads the stream threw `error`. */
 type Blame = (deliveries: Deliveries, error: unknown) => void
 type HelperOptions = { readonly signal?: AbortSignal; readonly concurrency?: number } | undefined
 type Helper = (typeof HELPERS)[number]
@@ -50,7 +50,9 @@ export class StreamReaders {
   /** The deliveries that callbacks have received. */
   readonly #received = new Set<AnyDelivery>()
   #inFlight = 0
-  /** `'left'`: a reader has left without an error, as with `find` or a `break`. */
+  /**
+   * `'left'` means that the code that reads the stream has stopped early without an error, as with `find` or a `break`.
+   */
   #state: 'reading' | 'left' | 'ending' = 'reading'
   #aborted: AbortSignal | undefined
 
@@ -77,7 +79,8 @@ export class StreamReaders {
       const lanes = (stream === this.root && name !== 'reduce' && rest[0]?.concurrency) || 1
       const callback = isCallback ? this.#watchCallback(first as AnyFunction, name, shift, lanes) : first
       const result = helper.call(stream, callback, ...rest)
-      // Prevent an unhandled `error` event. The helper's result reports the error.
+      // Prevent an unhandled `error` event. The user still gets the error, through the promise or the stream that the
+      // helper returns.
       stream.on('error', () => {})
       const signal = rest[shift]?.signal
       const forgetSignal = onAbort(signal, () => this.#end(signal))
@@ -91,7 +94,8 @@ export class StreamReaders {
       const deliveries = this.#trace(args[valueIndex])
       addUntilOver(this.#received, deliveries)
       this.#inFlight += 1
-      // Read ahead only while messages are unsettled, because an abort would lose values that are already acked.
+      // Read ahead for the helper's concurrency only if messages arrive unsettled. If they are already acked, an abort
+      // would lose the values that were read ahead.
       const moreLanes = deliveries[0]?.held.isHeld ? lanes - 1 : 0
       try {
         this.request(moreLanes - this.#inFlight)
@@ -131,8 +135,9 @@ export class StreamReaders {
   }
 
   /**
-   * Watches a stream that a helper has returned. A failing writer destroys this stream, and the error is attributed to
-   * the oldest unsettled delivery that the stream has emitted.
+   * Watches a stream that a helper such as `map` has returned. If a `Writable` that it is piped to fails, this stream
+   * is destroyed with that error. The error is attributed to the oldest unsettled delivery that this stream has
+   * emitted.
    */
   #watchDerived(stream: Readable, name: Helper): Readable {
     const emitted = new Set<AnyDelivery>()
@@ -144,7 +149,8 @@ export class StreamReaders {
     }
     stream._destroy = (error: NodeJS.ErrnoException | null, done) => {
       if (error && error.code !== 'ERR_STREAM_PREMATURE_CLOSE') {
-        // The values of a composed stream may not show their deliveries. Then the oldest one fails, as it does for a Transform.
+        // The values that `compose` emits may not be traceable to their deliveries. In that case destroy the flow's own
+        // stream with the error, which fails its oldest unsettled delivery.
         if (name === 'compose' && emitted.size === 0 && !isAbortError(error)) this.root.destroy(error)
         this.#onError([...emitted], error)
       }
@@ -155,8 +161,9 @@ export class StreamReaders {
   }
 
   /**
-   * Wraps the stream's async iterator. An iterator cannot tell whether a loop's body has thrown. So with `blamesLoops`,
-   * a `break` also fails the unsettled delivery.
+   * Wraps the stream's async iterator, to notice when a `for await` loop exits. An iterator cannot tell a `break` from
+   * a throw in the loop's body. So if the option `blamesLoops` is set, both fail the loop's current delivery if it is
+   * unsettled.
    */
   #watchLoops(stream: Readable): void {
     const iterate = stream[Symbol.asyncIterator]
@@ -199,10 +206,13 @@ export class StreamReaders {
   }
 
   /**
-   * Handles an error from a callback. An `AbortError` usually is no failure, because the callback may obey a shutdown
-   * signal that the stream was not given. But that signal could be a timeout. So an `AbortError` counts as a failure if
-   * a message keeps coming back and timing out. It also counts with `blamesLoops`, where a program must pass its signal
-   * to the stream.
+   * Handles an error that a helper's callback has thrown. An `AbortError` usually counts no failed attempt, because the
+   * callback may be obeying a shutdown signal that the stream does not know. It does count in two cases:
+   *
+   * - It was caused by a timeout, and the message has come back many times, so that it would probably time out for
+   *   ever.
+   * - `blamesLoops` is set. The program must then pass its shutdown signal to the stream, so any other abort is a
+   *   failure.
    */
   #onThrown(deliveries: Deliveries, error: unknown): void {
     if (!isAbortError(error)) return this.#onError(deliveries, error)
@@ -224,8 +234,8 @@ export class StreamReaders {
   }
 
   /**
-   * Ends the stream after a reader has stopped without an error. The reader may still hold deliveries, such as the
-   * result of `find`, so it gets the grace period to settle them.
+   * Ends the stream after the code that reads it has stopped without an error. That code may still hold unsettled
+   * deliveries, such as the result of `find`, so it first gets `graceMs` to settle them.
    */
   async #onLeft(): Promise<void> {
     if (this.#state !== 'reading') return
@@ -236,8 +246,8 @@ export class StreamReaders {
   }
 
   /**
-   * Destroys the root stream once the running callbacks have ended, so that they can still ack. Node itself may destroy
-   * it sooner, if another message arrives.
+   * Destroys the flow's own stream once the helpers' running callbacks have ended, so that they can still ack. Node
+   * itself may destroy the stream sooner, if another message arrives.
    */
   #end(signal?: AbortSignal): void {
     this.#state = 'ending'

@@ -20,7 +20,7 @@ export class StreamRequests<T> implements Reader<T> {
   request(count: number): void {
     while (!this.#isLeft && this.#requests.length < Math.min(count, MAX_UNSETTLED)) {
       const request = this.source.next()
-      // Node gets the error when it reads that far.
+      // Prevent an unhandled rejection. Node still gets the error when it reads this value.
       request.catch(() => {})
       this.#requests.push(request)
     }

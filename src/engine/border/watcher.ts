@@ -11,7 +11,10 @@ import { DONE } from '../async/reader.ts'
 import { cancelled, onAbort } from '../async/signals.ts'
 import { DerivedFlow } from './flow.ts'
 
-/** Yields the values for one watcher. `ending` aborts when the flow ends. If `follow` aborts it, the flow fails with that reason. */
+/**
+ * Yields the updates about a watched message or run. `ending` is aborted when the flow ends. If this function aborts
+ * `ending` itself, the flow fails with the abort reason.
+ */
 type Follow<T> = (ending: AbortController) => AsyncIterable<T>
 
 export function watcherFlow<T>(clock: Clock, follow: Follow<T>): Flow<T> {

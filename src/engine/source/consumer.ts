@@ -62,7 +62,7 @@ export interface Downstream {
   /** Ends the source as soon as a claim returns fewer messages than requested, even if the queue is not empty. */
   readonly triesOnce?: boolean
   readonly throttles?: readonly ClaimThrottle[]
-  /** How many messages the downstream step processes concurrently, in any order. Default 1. */
+  /** How many messages the next downstream operator processes concurrently, in any order. Default 1. */
   readonly lanes?: number
   readonly onFailure?: ((failure: Failure) => void) | undefined
   /** The sink was stopped before this consumer began, so it claims nothing. */
@@ -90,10 +90,16 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   /** Resolves when the consumer holds nothing any more, and the work on its settled messages has ended. */
   readonly closed = this.#closed.promise
   readonly #ended = Promise.withResolvers<void>()
-  /** Resolves when the readers' stream completes or fails. Work on settled messages may continue after that. */
+  /**
+   * Resolves when the consumer's stream of deliveries completes or fails. Work on already settled messages may continue
+   * after that.
+   */
   readonly ended = this.#ended.promise
   #stopping: Stopping | undefined
-  /** Makes the error for pending `next()` calls. */
+  /**
+   * Creates the error with which pending `next()` calls reject when the consumer stops. If it is absent, they report a
+   * normal end.
+   */
   #error: StopOptions['error']
   #isDown = false
   #isReleased = false
@@ -127,7 +133,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     })
     queue.hints.join(this)
     const { signal } = options
-    // If the readers have already unsubscribed, an abort still cancels their work, but raises no error.
+    // If downstream has already unsubscribed, an abort still cancels the running work, but raises no error.
     const error = (cancelled: Error): unknown =>
       workload.settled.reading.closed ? undefined : asOrdinaryEnd(cancelled)
     this.forgetSignal = onAbort(signal, () => void this.stop({ reason: signal?.reason, error }))
@@ -151,7 +157,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return this.context.reporter.summary
   }
 
-  /** The store has answered a claim in time, or had no message for it. */
+  /** `true` once the store has answered a claim request in time, with or without messages. */
   get wasAnswered(): boolean {
     return this.#calls.wasAnswered
   }
@@ -178,7 +184,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     return true
   }
 
-  /** Stops without an error. */
+  /** Called when downstream stops reading. Shuts the consumer down gracefully, without an error. */
   return(): Promise<Released> {
     this.context.workload.settled.reading.unsubscribe()
     return this.stop({ isEnd: true })
@@ -189,8 +195,9 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     const { waiter } = this.#calls
     const { settled } = this.context.workload
     this.#error ??= options.error
-    // Compute the deadline at the first stop. Compute it again if the flow had ended normally, and this is the first
-    // cancel to reach the remaining work on its settled messages.
+    // Compute the end of the grace period at the first `stop` call. Compute it again in one case: the flow had ended
+    // normally, which sets no deadline for work on already acked messages, and this call is the first to cancel that
+    // work.
     if (!this.#stopping || (!options.isEnd && !settled.isCancelled && !settled.isEmpty)) {
       this.#wasStopped = !options.isEnd
       this.#graceEndsAt = this.graceEndOf(options)
@@ -229,7 +236,7 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
     }
   }
 
-  /** A claim or a handler has ended. */
+  /** Called whenever one of this consumer's claims or handlers has ended. */
   #onProgress(): void {
     this.downstream.drain?.onDeliveryEnded()
     this.#quarantine.onProgress()
@@ -249,15 +256,16 @@ export class Consumer<T> implements Reader<DeliveryHandle<T>>, Member {
   }
 
   /**
-   * Closes the consumer after all its messages are settled or released. It first waits for any work on settled
-   * messages, so that a later cancel can still abort that work.
+   * Closes the consumer after all its messages are settled or released. Work may still be running for messages that
+   * were already acked, so it first waits for that work. Until then the consumer stays open, so that a later cancel can
+   * still abort the work.
    */
   async #onReleased(cancelled: CancelledError): Promise<void> {
     const { workload, queue } = this.context
     this.#isReleased = true
     if (!workload.settled.isEmpty) {
-      // Complete the stream early, so that operators emit what they have buffered. An error must wait, because it would
-      // make them drop those values.
+      // Complete the stream now, so that RxJS operators emit the acked messages that they have buffered. If the stream
+      // must end with an error, postpone that, because an error would make the operators drop those messages.
       if (!this.#error) this.#endReaders(cancelled)
       await queue.clock.yieldToEventLoop()
       await workload.settled.whenIdle()

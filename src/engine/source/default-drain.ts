@@ -5,8 +5,8 @@
  */
 
 /**
- * The key under which options record their default `drainMs`. A symbol survives a spread, and is not taken for an
- * option.
+ * The property in which `gracefulShutdown()` records that its `drainMs` is only a default. It is a symbol, so that it
+ * survives a spread, and the check for unknown options ignores it.
  */
 export const DEFAULT_DRAIN = Symbol('default drainMs')
 

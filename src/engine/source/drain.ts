@@ -9,7 +9,10 @@ import type { Waiter } from './waiter.ts'
 
 interface Member {
   readonly stop: () => void
-  /** The value of `#endings` when the claim request that found the queue empty was sent. */
+  /**
+   * How many deliveries of the flow had ended when this consumer sent the claim request that found its queue empty.
+   * `undefined` if the queue is not known to be empty.
+   */
   foundEmptyAt: number | undefined
 }
 
@@ -39,8 +42,9 @@ export class Drain {
   }
 
   /**
-   * Records that a consumer's queue is empty. Once all consumers have reported that, stops them, or wakes those whose
-   * report is out of date. Returns `true` if the calling consumer must claim again.
+   * Records that a consumer has found its queue empty. Once all consumers have, it stops them all. If a delivery has
+   * ended since some consumer looked, its handler may have enqueued a message, so that consumer is woken to look again
+   * instead. Returns `true` if the calling consumer must look again.
    */
   onEmpty(waiter: Waiter, endingsBefore: number): boolean {
     this.#note(waiter, endingsBefore)

@@ -9,8 +9,8 @@ import { CancelledError } from '../../contract/errors/errors.ts'
 import type { Consumer } from './consumer.ts'
 
 /**
- * The error that ends RxJS operators when a shutdown cuts them off. It does not imply that a signal has aborted,
- * because `source.stop()` can cause it too.
+ * The error that ends RxJS operators when a shutdown stops them without letting them complete. It does not imply that a
+ * signal has aborted, because `source.stop()` can cause it too.
  */
 export class CutError extends CancelledError {}
 
@@ -22,16 +22,16 @@ export class Goals {
   }
 
   /**
-   * Registers the goal of a source. A flow that empties a queue repeatedly is a polling service, so only its first
-   * round counts, unless `until` is `'idle'`.
+   * Records that a source with `until` must work off this queue. A flow that restarts such a source, for example with
+   * `repeat`, is a polling service that is never done. So only its first round must finish, unless `until` is `'idle'`.
    */
   add(queue: string, until: SourceOptions['until']): void {
     if (until === 'idle' || (until && !this.#byQueue.has(queue))) this.#byQueue.set(queue, { isReached: false })
   }
 
   /**
-   * Marks the queue's current goal as reached when the consumer ends by itself. The goal is looked up now, because a
-   * `switchMap` may register a newer goal before this consumer closes.
+   * Marks the queue as worked off when this consumer ends by itself, and not by a shutdown. The queue's entry is looked
+   * up now, because a `switchMap` may replace it with a newer one before this consumer closes.
    */
   follow(queue: string, consumer: Pick<Consumer<unknown>, 'closed' | 'wasStopped'>): void {
     const goal = this.#byQueue.get(queue)
@@ -41,7 +41,10 @@ export class Goals {
   }
 }
 
-/** The flows that have an `until`. A sink whose signal has already aborted can look here without starting its flow. */
+/**
+ * The flows with a source that has the option `until`. A sink whose signal has already aborted never starts its flow,
+ * and looks here to learn whether that leaves work unfinished.
+ */
 const flowsWithGoal = new WeakSet<object>()
 
 export function markGoal<F extends object>(flow: F, hasGoal: boolean): F {

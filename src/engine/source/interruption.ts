@@ -14,16 +14,17 @@ import { describeName } from '../../contract/text/safe-text.ts'
 import { whenStopsHaveEnded } from './stopping.ts'
 
 /**
- * The longest wait for other work before the error is thrown. Without a limit, a flow that runs inside a handler of
- * that work would deadlock.
+ * How long the error for an interrupted flow is delayed at most, while the process's other flows finish. The wait needs
+ * a limit, because the interrupted flow may run inside a handler of one of those flows, and they would wait for each
+ * other.
  */
 const FINISH_MS = 10_000
 
 const finishing = new WeakMap<Clock, Set<Promise<unknown>>>()
 
 /**
- * Delays any interruption error until `ended` resolves. Use it for work that ends without a further signal, such as a
- * source with `until` or a sink that is already shutting down.
+ * Registers work that will end without a further signal, such as a source with `until`. When a shutdown interrupts some
+ * other flow, that flow's error could terminate the process, so the error is delayed until `ended` resolves.
  */
 export function letFinish(clock: Clock, ended: Promise<unknown>): void {
   const all = finishing.get(clock) ?? new Set()

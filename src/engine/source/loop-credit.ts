@@ -8,7 +8,7 @@ import { YoungSet } from '../async/young-set.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from './throttles.ts'
 
-/** How many deliveries user code may hold without the option `credit`. */
+/** How many unsettled deliveries user code may hold, unless the source's option `credit` sets another limit. */
 export const MAX_UNSETTLED = 1_000
 
 export class LoopCredit {
@@ -23,8 +23,8 @@ export class LoopCredit {
   }
 
   /**
-   * Blocks all further claims when the loop exits. The loop fails its deliveries before it stops its consumers, and a
-   * stage must not claim anything in between.
+   * Blocks all further claims when the loop exits. The loop fails its unsettled deliveries before it stops its
+   * consumers. That frees capacity, for which an upstream operator would otherwise claim new messages.
    */
   close(): void {
     for (const credit of [this.#shared, ...this.#own]) credit.isClosed = true
@@ -42,7 +42,7 @@ class Credit implements ClaimThrottle {
   readonly limit: number
   isClosed = false
   readonly #claims = new YoungSet<HeldClaim>()
-  /** How many messages the unanswered claims may still grant. */
+  /** The total number of messages that the claim requests in flight have asked for. */
   #requested = 0
   #isWaived = false
   readonly #blocked = new BlockedClaimants()

@@ -16,8 +16,8 @@ type Member = Pick<
 export class Members {
   readonly #open = new Set<Member>()
   /**
-   * Closed consumers stay reachable, because an operator may still hold one of their acked messages, and a cancel must
-   * be able to abort the work on it.
+   * The closed consumers that are still reachable. An RxJS operator may still be working on a message that one of them
+   * has acked, and a cancel must be able to abort that work.
    */
   readonly #closed = new WeakList<Member>()
   #ofClosed = { summary: NOTHING_DONE, graceEndsAt: 0, wasStopped: false, hasSettled: false }

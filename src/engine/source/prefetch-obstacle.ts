@@ -7,12 +7,12 @@ import type { PrefetchObstacle } from '../../contract/monitoring/events.ts'
 import type { HeldClaim } from '../claim/held-claim.ts'
 import { LOST_LEASES } from './quarantine.ts'
 
-/** A claim, or the context of its consumer. */
+/** The queue and the consumer's options. Both a claimed message and a consumer's context provide them. */
 type Terms = Pick<HeldClaim, 'queue' | 'options'>
 
 /**
- * `true` if `maxDeliveries` is so low that crashes could use up a message's attempts before the quarantine isolates the
- * cause.
+ * `true` if `maxDeliveries` is so low that worker crashes caused by another message could use up all attempts of a good
+ * message, before the crashing message is isolated (see `quarantine.ts`).
  */
 export function hasFewAttempts({ queue: { settings } }: Terms): boolean {
   return settings !== undefined && settings.maxDeliveries <= LOST_LEASES

@@ -22,18 +22,22 @@ import type { StoreClaim } from '../claim/store-claim.ts'
 import type { Claimant } from './throttles.ts'
 
 /**
- * A message is a suspect after this many lost leases. A single lost lease usually comes from a deploy or an unrelated
- * crash, and must not slow a worker down.
+ * After this many expired leases, a message is suspected of crashing its workers, and runs in isolation. A single
+ * expired lease usually comes from a deploy or an unrelated crash, and must not slow a worker down.
  */
 export const LOST_LEASES = 2
 
 /**
- * The most suspects that run together. It is about the square root of a large batch, which minimises the calls over two
- * rounds: first in groups, then alone.
+ * In a flow with batches, the most messages that run together when all are suspected of crashing the worker. They run
+ * first in groups, and the group that crashes then runs one by one. The square root of the batch size minimises the
+ * total number of calls, and 32 is about that for 1,000.
  */
 const GROUP = 32
 
-/** How long a suspect waits in its queue while another consumer of this process is running suspects. */
+/**
+ * The requeue delay for a message that must run in isolation, while another consumer of this process is already running
+ * such messages.
+ */
 export const YIELD_MS = 5_000
 
 export function isSuspect({ claim }: Pick<HeldClaim, 'claim'>): boolean {
@@ -41,8 +45,8 @@ export function isSuspect({ claim }: Pick<HeldClaim, 'claim'>): boolean {
 }
 
 /**
- * The group of suspects that this process is running. The key is the clock, because a process has one real clock, while
- * each test in virtual time has its own.
+ * The messages that this process is running in isolation, because they are suspected of crashing workers. The key is
+ * the clock, because a process has one real clock, while each test in virtual time has its own.
  */
 export const suspects = new WeakMap<Clock, readonly StoreClaim[]>()
 
@@ -52,8 +56,8 @@ export class Quarantine {
   #room = Number.POSITIVE_INFINITY
   #ended: PromiseWithResolvers<void> | undefined
   /**
-   * A running group that can still take more suspects. A stage claims only a few messages at once, so several claim
-   * requests may fill one group.
+   * The running group of isolated messages, if it can still take more. An upstream operator may request only a few
+   * messages at once, so several claim requests may be needed to fill one group.
    */
   #open: StoreClaim[] = []
 
@@ -68,40 +72,46 @@ export class Quarantine {
   }
 
   /**
-   * Whether another consumer of this process is running suspects. Suspects that are stuck, or whose lease has expired,
-   * do not count.
+   * Whether another consumer of this process is running messages in isolation, so that this consumer must not. Messages
+   * that are stuck, or whose lease has expired, do not count.
    */
   get mustYield(): boolean {
     const group = suspects.get(this.context.queue.clock) ?? []
     return group !== this.#open && group.some((each) => !each.isLeaseOverdue && !this.#isStuck(each))
   }
 
-  /** Returns the index of the first granted message that must go through `run`, or -1. */
+  /** Returns the index of the first granted message that must run in isolation (see `run`), or -1 if there is none. */
   findFirst(granted: readonly StoreClaim[]): number {
     return granted.findIndex((held) => this.#open.length > 0 || isSuspect(held))
   }
 
-  /** Returns the leading messages that may run together as one group, and always at least one. */
+  /**
+   * Returns the first messages of `granted` that may run in isolation together, as one group. It always returns at
+   * least one.
+   */
   takeGroup(granted: readonly StoreClaim[]): readonly StoreClaim[] {
     const end = granted.findIndex((held, index) => this.#open.length + index === GROUP || !this.#mayShare(held))
     return end < 0 ? granted : granted.slice(0, Math.max(1, end))
   }
 
-  /** Lifts the limit on the size of claim requests. Call it when a reply contains no suspect. */
+  /**
+   * Removes the limit on the size of claim requests. Call it when a reply contains no message that is suspected of
+   * crashing workers.
+   */
   lift(): void {
     if (this.#room > 0 && this.#open.length === 0) this.#room = Number.POSITIVE_INFINITY
   }
 
-  /** A claim or a handler has ended. */
+  /** Call it whenever one of the consumer's claims or handlers has ended. */
   onProgress(): void {
     this.#ended?.resolve()
     if (this.#open.length > 0 && this.#haveEnded(this.#open)) this.#close(this.#open)
   }
 
   /**
-   * Waits until all work outside the group has ended, and then calls `deliver`. If the group can take no more members,
-   * also waits until the group has ended. Stuck messages are not awaited: a stuck message may occupy its own lane for a
-   * day, but must not keep the other lanes empty for that long.
+   * Runs `members` in isolation. Waits until the consumer's other messages have ended, and then calls `deliver`. Unless
+   * more messages may join the group, it also waits until the group has ended. It never waits for a message that is
+   * stuck, because one hanging handler must not stop the whole worker for a day.
    */
   async run(members: readonly StoreClaim[], deliver: () => Promise<void>): Promise<void> {
     const { workload, reporter, queue } = this.context
@@ -129,7 +139,8 @@ export class Quarantine {
     if (hasRoom && !this.#haveEnded(group)) this.#open = group
     else this.#close(group)
     this.#setFull(false)
-    // The next messages are probably suspects too. Claim only one group, or the rest would have to be released again.
+    // The next messages in the queue were probably in the same crashes, and must be isolated too. So claim only as many
+    // as can run together, or the rest would have to be released again.
     this.#room = mayShare ? GROUP - this.#open.length : 1
   }
 
@@ -139,7 +150,7 @@ export class Quarantine {
     return lostLeases <= LOST_LEASES && attempt < retriesOfClaim(held).attempts
   }
 
-  /** Tells a `batch` downstream whether to wait for more members. */
+  /** Tells a downstream `batch` whether to emit what it has now (`isFull`), or to wait for more messages. */
   #setFull(isFull: boolean): void {
     this.claimant.setSupply(isFull || !this.context.workload.isOpen ? 'exhausted' : 'open')
   }

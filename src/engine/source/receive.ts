@@ -45,13 +45,15 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
         codecOutage = event.error
         if (triesOnce) void consumer.stop({})
       }
-      // A worker would wait out a temporary backend error, such as a full disk. A single try rejects with it instead.
+      // A worker would wait out a temporary backend error, such as a full disk. A call that must not wait, such as
+      // `tryReceive()`, rejects with that error instead.
       const cause = (down as Error | undefined)?.cause
       if (triesOnce && event.type === 'reconnecting' && cause instanceof BackendError) {
         timeUp.reject(cause)
         void consumer.stop({})
       }
-      // The caller gets these errors, so the process need not warn.
+      // Returning `true` marks the event as handled. The caller of `receive` gets these errors as a rejection, so no
+      // warning is needed.
       return (event.type === 'reconnecting' && timeoutMs !== undefined) || event.type === 'error'
     },
   }
@@ -72,7 +74,8 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
     if (codecOutage) throw undecoded(codecOutage)
   }
   const onTime = () => {
-    // Rejects at once when the backend is down. The consumer still releases what a late answer grants.
+    // If the backend is down, reject now instead of waiting for the consumer to stop. If a reply still arrives, the
+    // consumer releases its message.
     if (down !== undefined) timeUp.reject(unreachable())
     void consumer.stop({})
   }
@@ -84,7 +87,8 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
       assertNoneMissed()
       if (consumer.wasAnswered) return undefined
       if (triesOnce) throw unreachable()
-      // The backend has not answered in time. It may still be connecting, or be busy, which is no outage.
+      // The backend has not answered within `timeoutMs`. It may just be connecting or busy, so give it one more short
+      // try before reporting it as unreachable.
       return await receiveOne(queue, { ...wait, timeoutMs: FIRST_ANSWER_MS, triesOnce: true })
     }
     timer?.stop()
@@ -95,7 +99,7 @@ export async function receiveOne<T>(queue: OpenQueue<T>, wait: Receiving): Promi
         await consumer.closed
         throw new CancelledError('claiming', { cause: signal.reason })
       }
-      // The message was purged, or its lease has ended, before the caller could get it. Waits for the next one.
+      // The message was purged, or its lease has expired, before the caller could get it. Wait for the next message.
       return await receiveOne(queue, wait)
     }
     void value.held.whenOver().then(() => consumer.stop({}))

@@ -14,7 +14,7 @@ export class SkipList implements RoomListener {
   readonly context: ClaimContext
   readonly steps: readonly FullKeys[]
   readonly claimant: Claimant
-  /** The skipped keys for which the claim loop waits. */
+  /** The skipped keys. The claim loop is woken when one of them has capacity again. */
   #awaited: readonly string[] = []
   #keys: ReadonlySet<string> = new Set()
 
@@ -24,7 +24,7 @@ export class SkipList implements RoomListener {
     this.claimant = claimant
   }
 
-  /** The `skipKeys` of the next claim. */
+  /** Returns the keys that the next claim request should ask the store to skip, or `undefined` if there are none. */
   next(): readonly string[] | undefined {
     if ((this.#keys.size === 0 && this.steps.every(isEmpty)) || !canSkipKeys(this.context.queue)) return undefined
     const keys = new Set<string>()
@@ -35,8 +35,8 @@ export class SkipList implements RoomListener {
   }
 
   /**
-   * `true` if a skipped key is only waiting for a lane. The end of a call will then resume the claim loop, so a
-   * downstream `batch` need not flush early.
+   * `true` if a skipped key is only waiting for one of its running calls to end. More messages will then be claimed
+   * without any ack from downstream, so a downstream `batch` can keep waiting for them.
    */
   get awaitsLane(): boolean {
     return this.#awaited.some((key) => this.steps.some((step) => step.lacksLane(key)))

@@ -28,7 +28,7 @@ export class SourceMeter {
     this.#update()
   }
 
-  /** The claim is a long poll, and has found no message yet. */
+  /** Call it when a claim request is a long poll that has found no message yet. The queue then counts as empty. */
   onWait(): void {
     if (this.#queue === 'backlog') this.#queue = 'empty'
     this.#update()
@@ -83,7 +83,8 @@ export class SourceMeter {
   }
 
   /**
-   * `true` while messages are delayed by a `RetryAfter`. A broker looks empty during that time, but is really limited.
+   * `true` while messages that got a `RetryAfter` are waiting out a delay. A broker's queue looks empty during that
+   * time, but should be reported as rate-limited.
    */
   get #isDelaying(): boolean {
     return this.context.queue.clock.now() < this.context.workload.cooldowns.groups.delayedUntil

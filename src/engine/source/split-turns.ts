@@ -12,7 +12,10 @@ import type { HeldClaim } from '../claim/held-claim.ts'
 export class SplitTurns {
   #isEnabled = false
   #yielding: Promise<void> | undefined
-  /** Several bulkheads can pause the same split. */
+  /**
+   * The active pauses of each message that is being split into parts. It is a set, because several `bulkhead` operators
+   * can pause the same message.
+   */
   readonly #pauses = new WeakMap<HeldClaim, Set<Promise<void>>>()
 
   get isEnabled(): boolean {
@@ -23,7 +26,7 @@ export class SplitTurns {
     this.#isEnabled = true
   }
 
-  /** Pauses the split of this claim. Returns the function that resumes it. */
+  /** Pauses the splitting of this message into parts. Returns the function that resumes it. */
   pause(whole: HeldClaim): () => void {
     const { promise, resolve } = Promise.withResolvers<void>()
     const pauses = this.#pauses.get(whole) ?? new Set()
@@ -35,8 +38,8 @@ export class SplitTurns {
   }
 
   /**
-   * Yields to the event loop. All splits share one promise, so that they resume together. With separate promises, the
-   * first split would fill a whole batch before Node resumes the second.
+   * Yields to the event loop. All messages that are being split await the same promise, so that they resume together.
+   * With separate promises, the first message would fill a whole batch with its parts before Node resumes the second.
    */
   yieldToEventLoop(clock: Clock): Promise<void> {
     if (!this.#isEnabled) return clock.yieldToEventLoop()
@@ -47,8 +50,8 @@ export class SplitTurns {
   }
 
   /**
-   * Resolves when the split may make its next part: its previous part has left the stage (`leaving`), and no step
-   * pauses it.
+   * Resolves when the message `whole` may emit its next part, such as its next row: downstream has taken the previous
+   * part (`leaving`), and no operator has paused this message.
    */
   async awaitTurn(whole: HeldClaim, leaving: Promise<void> | undefined): Promise<void> {
     await leaving

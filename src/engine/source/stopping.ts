@@ -26,7 +26,10 @@ export interface StopOptions {
   readonly graceMs?: number | undefined
   /** Why the consumer stops. It becomes the `cause` of the error that signals abort with. */
   readonly reason?: unknown
-  /** `true` for a normal end: the queue is empty, or the readers have unsubscribed. Any other stop is a cancel. */
+  /**
+   * `true` for a normal end: the queue is empty, or downstream has unsubscribed. Otherwise the consumer is being
+   * cancelled, for example by a signal.
+   */
   readonly isEnd?: boolean
   /** Creates the error with which pending `next()` calls reject. By default, the stream just completes. */
   readonly error?: ((cancelled: Error) => unknown) | undefined
@@ -72,7 +75,10 @@ export class Stopping {
     return this.#bounds.graceMs
   }
 
-  /** Calls `onReleased` when every message is settled or released, or counted as abandoned. */
+  /**
+   * Runs the shutdown. Calls `onReleased` when every message is settled or released, or the store has failed to confirm
+   * that in time.
+   */
   async run(cancelled: CancelledError, onReleased: () => void): Promise<void> {
     const { workload } = this.context
     workload.enter('stopping')
@@ -102,14 +108,15 @@ export class Stopping {
     const { driver, clock, backend } = this.context.queue
     const leaveMs = this.#settleBoundMs + (backend.features.leaveMs ?? 0)
     if (!lacksVerb(driver, 'leave')) await waitAtMost(clock, leaveMs, driver.leave(this.calls.withdrawal))
-    // If a handler reads a stream that only the release has ended, that handler gets its grace period now.
+    // A handler may be reading a stream that ended only now, when its message was released. Give that handler a grace
+    // period to finish.
     this.#bounds.graceMs = Math.min(this.graceMs, this.#settleBoundMs)
     if (overdue.some(({ hasCutStream, handlers }) => hasCutStream && handlers.isAtWork)) await this.#wait('graceMs')
     for (const claim of overdue) workload.settled.giveUp(claim)
     onReleased()
   }
 
-  /** Applies the options of a second stop, which can shorten the deadlines but not extend them. */
+  /** Applies the options of a second `stop` call, which can shorten the shutdown's deadlines but not extend them. */
   shorten({ drainMs, graceMs }: StopOptions): void {
     const bounds = this.#bounds
     bounds.drainMs = Math.min(bounds.drainMs, drainMs ?? bounds.drainMs)
@@ -118,7 +125,10 @@ export class Stopping {
     if (this.#phase) this.#arm(this.#phase)
   }
 
-  /** A message was settled, a handler has ended, or a claim was answered. */
+  /**
+   * Call it when a message was settled, a handler has ended, or a claim request was answered. Ends the current phase of
+   * the shutdown if nothing is left to wait for.
+   */
   onProgress(): void {
     if (!(this.#phase ? this.#hasOpenWork : this.calls.isBusy)) this.#endWait?.()
   }
@@ -128,8 +138,8 @@ export class Stopping {
   }
 
   /**
-   * How long a settlement may still wait for the store. Rounded to 10 ms, so that the releases of one tick have the
-   * same timeout and can share one store call.
+   * How long an ack or a release may still wait for the store. Rounded to 10 ms, so that the releases of one tick have
+   * the same timeout and can share one store call.
    */
   get #settleBoundMs(): number {
     return Math.min(SETTLE_BOUND_MS, Math.max(0, 10 * Math.ceil((this.#deadline - this.#now) / 10)))
@@ -140,7 +150,7 @@ export class Stopping {
     this.#deadline = Math.min(this.#deadline, this.#now + drainMs + graceMs + SETTLE_BOUND_MS)
   }
 
-  /** A handler or a clean-up has not ended, or user code holds a message that it can still settle. */
+  /** `true` if a handler or a `cleanUp` is still pending, or user code holds a message that it can still settle. */
   get #hasOpenWork(): boolean {
     const { workload } = this.context
     return workload.hasHandlers || workload.hasCleanUps || workload.claims.some(({ isHeld }) => isHeld)

@@ -13,35 +13,48 @@ import type { HeldClaim } from '../claim/held-claim.ts'
 import { refuseHandlers } from '../claim/second-handler.ts'
 import type { Scope } from './scope.ts'
 
-/** The consumer whose results a tail gets. */
+/** The consumer whose messages an upstream handler has turned into the results that are tracked here. */
 export type Origin = Pick<HeldClaim, 'queue' | 'options' | 'reporter'>
 
 export class Tail {
   readonly kind: 'handler' | 'operators'
-  /** The downstream scope. Its `border.tail` is the next tail, which receives the values of this one. */
+  /**
+   * The context downstream of these operators. Its `border.tail` tracks the next handler or RxJS operators, which
+   * receive the values of these.
+   */
   readonly scope: Scope
-  /** `undefined` until the tail is active. */
+  /** The consumer whose handler results arrive here. `undefined` until an upstream handler has started on a message. */
   origin: Origin | undefined
   /**
    * Called when a shutdown begins. The promise resolves when the flow's sources have ended: with `true` if they
-   * completed, and `false` if they were cut off.
+   * completed, and `false` if they were unsubscribed without completing.
    */
   onStop: ((sourcesCompleted: Promise<boolean>) => void) | undefined
-  /** Whether work on a result is running. Waiting for a timer does not count. */
+  /** Whether these operators are running async work on a handler's result. Waiting for a timer does not count. */
   isAtWork: () => boolean = () => true
-  /** Whether cutting the tail off now would lose a result. */
+  /** Whether unsubscribing from these operators now would lose a handler's result. */
   holdsResults: () => boolean = () => true
-  /** False if the handler upstream may belong to a side stream, such as the notifier of `takeUntil`. */
+  /**
+   * `false` if the upstream handler may belong to a side stream, such as the notifier of `takeUntil`, so that its
+   * results may never arrive here.
+   */
   surelyGetsResults: () => boolean = () => true
-  /** Whether the tail will emit more results by itself, even if its input does not complete. */
+  /**
+   * Whether these operators will emit more results by themselves, as `delay` does, even if their input does not
+   * complete.
+   */
   isBusy: () => boolean = () => this.holdsResults()
   readonly #ended = Promise.withResolvers<void>()
   #mustWarn = false
   #wasCut = false
-  /** `true` if this tail, or a tail downstream, is a second handler that must be rejected with an error. */
+  /**
+   * `true` if this is a handler that gets another handler's results, or such a handler follows downstream. That
+   * pipeline is rejected with an error, because the first handler would ack each message before the second has run.
+   */
   #isRefused = false
   /**
-   * `true` while every upstream handler emits `'ends'` (see `onHandler`). The branches of a router can differ in that.
+   * `true` while every upstream handler emits the outcomes of its messages (`'ends'`) instead of its return values.
+   * Several handlers can be upstream if they are in the branches of a `route`.
    */
   #getsOnlyEnds = true
 
@@ -52,9 +65,9 @@ export class Tail {
   }
 
   /**
-   * Records that an upstream handler has started on a message, so that a shutdown waits for this tail. `emits` is
-   * `'ends'` if the handler emits how each message was settled, instead of its results. The user then knows that the
-   * ack comes first, so a second handler is allowed.
+   * Records that an upstream handler has started on a message, so that a shutdown waits for the operators tracked here.
+   * `emits` is `'ends'` if the handler emits how each message was settled, instead of its return values. The user then
+   * knows that the ack has already happened, so a second handler is allowed.
    */
   onHandler(origin: Origin, emits: 'ends' | 'results'): void {
     if (!this.origin || (emits === 'results' && this.#getsOnlyEnds)) this.#activate(origin, emits)
@@ -86,8 +99,8 @@ export class Tail {
   }
 
   /**
-   * Resolves with `true` when the tail or `work` has ended. If `deadline` comes first, warns and resolves with `false`,
-   * and the caller cuts the tail off.
+   * Resolves with `true` when `work` or these operators have ended. If `deadline` comes first, warns that results are
+   * lost and resolves with `false`. The caller then unsubscribes from the operators.
    */
   async awaitUntil(deadline: number, work: Promise<unknown> = this.#ended.promise): Promise<boolean> {
     if (!this.origin || !this.scope.tails.has(this)) return true
@@ -102,16 +115,21 @@ export class Tail {
   }
 
   onCut(why: 'grace' | 'source-signal' | 'unsubscribed'): void {
-    // Every other kind of cut is followed by an unsubscribe, which must not be reported a second time.
+    // Report lost results only once. The other two reasons are always followed by an unsubscribe, which calls this
+    // method again.
     if (why !== 'unsubscribed') this.#wasCut = true
     else if (this.#wasCut) return
-    // A program that asks for cuts gets the event, but no warning.
+    // A program with `whenStopped: 'cut'` has accepted that a shutdown drops results, so it gets the event, but no
+    // warning.
     const to = this.scope.options.whenStopped === 'cut' ? this.origin?.reporter.events : this.origin?.reporter
     to?.emit({ type: 'results-cut', why, wasAtWork: this.isAtWork() })
   }
 }
 
-/** Call it before these tails are cut. Warns if one of them holds results. */
+/**
+ * Call it before unsubscribing from the operators downstream of a handler (`tails`). Warns if they still hold results,
+ * which will be lost.
+ */
 export function warnOfCut(tails: Iterable<Tail | undefined>, why: 'grace' | 'source-signal'): void {
   const holder = [...tails].find((tail) => tail?.origin && tail.holdsResults())
   holder?.onCut(why)
@@ -124,8 +142,9 @@ export function warnOfCut(tails: Iterable<Tail | undefined>, why: 'grace' | 'sou
 const IDLE_POLL_MS = 10
 
 /**
- * Waits until the tails have emitted the results that they can emit without a completion. Returns early at `deadline`,
- * or when `killSignal` aborts.
+ * Waits until the operators downstream of a handler (`tails`) have finished their pending work on its results, such as
+ * a `delay`. It does not wait for buffers that only a completion would flush. Returns early at `deadline`, or when
+ * `killSignal` aborts.
  */
 export async function waitForIdleTails(
   tails: ReadonlySet<Tail>,

@@ -32,7 +32,10 @@ export class Waiter {
     this.#resumed?.resolve()
   }
 
-  /** Call it when a claim request ends. If the request did not read the store, the wake-up hint counts as unused. */
+  /**
+   * Call it when a claim request ends. If the request did not reach the store (`hasRead` is `false`), the messages for
+   * which this consumer was woken may still be ready. `passHintOn` then wakes another consumer.
+   */
   onRequestEnded(hasRead: boolean): void {
     this.#hasUnusedHint = !hasRead
   }
@@ -43,20 +46,20 @@ export class Waiter {
   }
 
   untilThrottleOpens(): Promise<void> {
-    // This consumer cannot claim now, but another consumer may have capacity for the message.
+    // If this consumer was woken for a new message, wake another one, because this one cannot claim now.
     this.passHintOn()
     this.#resumed = Promise.withResolvers<void>()
     return this.#resumed.promise
   }
 
-  /** Waits for `ms` at most, and leaves the hints to other consumers meanwhile. */
+  /** Sleeps for at most `ms`. Meanwhile, the store's notifications of new messages go to other consumers. */
   async pause(ms: number): Promise<void> {
     this.#timer = this.queue.clock.after(ms, () => this.resume())
     await this.untilThrottleOpens()
     this.#leave()
   }
 
-  /** Waits for a hint, or for `pollMs` at most. */
+  /** Sleeps until the store announces new messages, or for at most `pollMs`. */
   async untilHint(pollMs: number | undefined): Promise<void> {
     const { hints, clock } = this.queue
     this.#resumed = Promise.withResolvers<void>()

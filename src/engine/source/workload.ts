@@ -29,15 +29,20 @@ export class Workload {
   readonly settled: SettledWork
   /** The reason with which handlers' signals abort. Set when a shutdown begins. */
   stopReason: CancelledError | undefined
-  /** Set while releasing: how long a settlement that begins now may wait for the store. */
+  /**
+   * Set in the last phase of a shutdown. Returns how long an ack or a release that begins now may wait for the store.
+   */
   settleBoundMs: (() => number) | undefined
-  /** A source with `until` does not end before this instant, because it waits for messages that it has delayed. */
+  /**
+   * A source with `until` does not end before this time, because messages that it has requeued with a delay are due by
+   * then.
+   */
   expectsReturnsUntil = Number.NEGATIVE_INFINITY
   readonly #claims = new YoungSet<StoreClaim>()
   readonly cooldowns = new ConsumerCooldowns(this.#claims)
   /**
-   * Lets features add a throttle to the running consumer. A feature that rarely limits claims then costs nothing until
-   * it is needed.
+   * Lets a feature such as `outlastOutages` add a limit on claims to the running consumer. The feature then costs
+   * nothing until it is needed.
    */
   claimant: Claimant | undefined
   /**
@@ -66,7 +71,7 @@ export class Workload {
     return this.#phase === 'releasing'
   }
 
-  /** Some claim has not ended. */
+  /** `true` if the consumer has a message that is not settled yet, or whose settlement the store has not confirmed. */
   get hasClaims(): boolean {
     return this.#live > 0
   }
@@ -75,7 +80,7 @@ export class Workload {
     return this.#handlers > 0
   }
 
-  /** `true` while the clean-up of some stage's result is pending. */
+  /** `true` while the user's `cleanUp` for some operator's result has not finished. */
   get hasCleanUps(): boolean {
     return this.#cleanUps > 0
   }

@@ -13,13 +13,13 @@ import type { Box } from './box.ts'
 export class AckedCounts {
   readonly box: Box
   /**
-   * Whether messages leave the operator as deliveries, or as other values, such as the results of `map`. The first
-   * message that leaves decides.
+   * Whether the acked messages leave the operator unchanged (`'deliveries'`), or converted to other values, as by
+   * `map`. It is set from the first message that leaves.
    */
   leaveAs: 'deliveries' | 'values' | undefined
   /**
-   * `true` if the operator has started a promise or an inner Observable for a value, as `mergeMap` does, and so is more
-   * than a buffer.
+   * `true` if the operator has started a promise or an inner Observable for a value, as `mergeMap` does. `false` if it
+   * only buffers values.
    */
   worksInside = false
   /** One count for each consumer, because a `merge` may join several. */
@@ -35,19 +35,22 @@ export class AckedCounts {
   }
 
   /**
-   * Call it before a value enters. Forgets the messages that have left without being counted, as most members of an
-   * array do after `map` and `bufferCount`.
+   * Call it before a value enters the operator. Resets the counts if the operator is evidently empty. They can be too
+   * high, because one emitted value, such as an array from `bufferCount`, subtracts only one message.
    */
   beforeValue(): void {
     if (this.counts.size > 0 && this.leaveAs !== 'deliveries' && this.isEmpty) this.end(false)
   }
 
-  /** Subtracts one message that has left the operator by another way than its output. */
+  /** Subtracts one message that was consumed, although the operator has emitted nothing for it. */
   takeOne(): void {
     this.#first?.subtract()
   }
 
-  /** Counts a value that enters the operator, and stands for at most `weight` messages. */
+  /**
+   * Counts a value that enters the operator. `weight` is the most acked messages that the value may represent, such as
+   * the length of an array.
+   */
   add(held: HeldClaim, weight = 1): AckedBuffer {
     const count = this.counts.get(held.settledWork) ?? new AckedBuffer(this, held.settledWork, held)
     count.size += 1
@@ -56,8 +59,9 @@ export class AckedCounts {
   }
 
   /**
-   * Call it when the operator emits a value. If the value stands for a counted message but is not its delivery, returns
-   * that message's count.
+   * Call it when the operator emits a value. If the operator converts its messages, as `map` does, subtracts one
+   * message. Returns the count from which it subtracted if the value contains no delivery, so that the next operator
+   * can go on counting that message.
    */
   onValue(deliveries: Deliveries): AckedBuffer | undefined {
     const isOwn = deliveries.some(({ held }) => held.buffer && held.buffer === this.counts.get(held.settledWork))
@@ -69,8 +73,8 @@ export class AckedCounts {
   }
 
   /**
-   * Resets the counts. With `isCut`, the remaining messages are lost. Otherwise the operator has dropped them on
-   * purpose, as `filter` does.
+   * Resets the counts. `isCut` means that the operator was stopped early, so the messages still in it are lost.
+   * Otherwise the operator has dropped them on purpose, as `filter` does.
    */
   end(isCut: boolean): void {
     for (const count of this.counts.values())

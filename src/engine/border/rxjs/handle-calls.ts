@@ -11,11 +11,11 @@ import type { Reporter } from '../../observe/reporter.ts'
 export class HandleCalls {
   running = 0
   /**
-   * How many running calls only await the store's confirmation of their settlement. Their next messages may already be
-   * claimed.
+   * How many of the running calls have finished their handler, and only wait for the store to confirm the ack or
+   * failure. The source may already claim the messages that will replace them.
    */
   settling = 0
-  /** An operator has cancelled one call for the next. */
+  /** `true` once an operator such as `switchMap` has cancelled one call of `handle` in order to start the next. */
   hasSwitched = false
   #wasJustCancelled = false
 

@@ -13,19 +13,26 @@ export class Inside {
   readonly output: Link
   readonly boxes: { has(output: Link): boolean }
   /**
-   * The last subscriber before each `share` and each hand-written operator. A search from the box's output cannot reach
-   * them.
+   * Extra starting points for the search for pending work: the last subscriber before each `share` and each
+   * hand-written operator. The search follows child subscriptions from the operator's output, and cannot cross those
+   * two.
    */
   hiddenRoots: Set<Link> | undefined
-  /** The chain of subscribers from the output of the operator that last called `handle` to the output of the box. */
+  /**
+   * The chain of subscribers from the RxJS operator that last called `handle` to this object's `output`. It may be
+   * longer than one if several operators are composed into one.
+   */
   handleChain: readonly Link[] | undefined
   /**
-   * What each inner operator of a composed box was waiting for after the latest value. Later output does not prove that
-   * those operators are empty.
+   * If several operators are composed into one: the subscription, such as a timer, for which each of them was waiting
+   * after the latest value. While one is open, that operator may still hold a value, even if the composed operator has
+   * emitted since.
    */
   #innerWaits: readonly (Subscription | undefined)[] = []
 
-  /** `boxes` has the outputs at which another box begins. */
+  /**
+   * `boxes` contains the output subscribers of the other tracked operators. A search for pending work stops at them.
+   */
   constructor(output: Link, boxes: { has(output: Link): boolean }) {
     this.output = output
     this.boxes = boxes
@@ -36,9 +43,9 @@ export class Inside {
   }
 
   /**
-   * Whether the latest value has started a promise or an inner Observable, for a box with a single operator. It checks
-   * only the newest subscriber of the output, because a full search would visit the input of every group for each
-   * value.
+   * Whether the latest value has made the operator start a promise or an inner Observable. It checks only the newest
+   * child subscriber of the output. A full search would be too slow after `groupBy`, where the output has one child for
+   * each group.
    */
   get hasBegunWork(): boolean {
     if (this.hiddenRoots) return this.findWait(isSubscriber) !== undefined
@@ -67,8 +74,9 @@ export class Inside {
   }
 
   /**
-   * Returns a pending subscription for which `counts` is true. It searches `outputs`, or by default the outputs of all
-   * operators that the values pass.
+   * Returns a subscription that a value has started, that is still open, and for which `counts` returns `true`. It
+   * searches the child subscriptions of `outputs`, which are by default the outputs of all operators composed into this
+   * one.
    */
   findWait(counts: (wait: Subscription) => boolean, outputs = this.#outputs()): Subscription | undefined {
     for (const output of outputs) {

@@ -11,28 +11,31 @@ import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { Outlet } from '../../source/border.ts'
 import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../../source/throttles.ts'
 
-/** The combined counts of all sources that feed the same lanes. */
+/** The combined counts of all sources that feed the same lanes (concurrency slots). */
 interface Pool {
   readonly outlet: Outlet
   readonly shares: Set<LaneShare>
-  /** The sources that hold a message, or wait for the answer to a claim. */
+  /** The sources that hold a message, or wait for the store's reply to a claim request. */
   readonly holders: Set<LaneShare>
-  /** The most values that the readers have requested at once. */
+  /** The downstream concurrency, estimated as the most values that were ever requested at once. */
   lanes: number
-  /** How many messages the unanswered claims may still grant. */
+  /** The total number of messages that the claim requests in flight have asked for. */
   requested: number
   unsettled: number
-  /** The unsettled messages that no reader has begun. */
+  /** The number of claimed messages on which no downstream work has begun yet. */
   notBegun: number
 }
 
 const pools = new WeakMap<Outlet, Pool>()
 
-/** The throttle of one source. It admits every claim while no other source feeds the same lanes. */
+/**
+ * Limits the claims of one source to its share of the downstream concurrency. It sets no limit while no other source
+ * feeds the same operators.
+ */
 export class LaneShare implements ClaimThrottle {
   /**
-   * `true` if the RxJS operators take more messages at once than the downstream lanes request. This throttle then sets
-   * no limit. `Offers` sets the flag.
+   * `true` if the RxJS operator takes several messages at once, as `bufferTime` does, so that the downstream
+   * concurrency understates the demand. This throttle then sets no limit. `Offers` sets the flag.
    */
   isWide = false
   #pool: Pool | undefined
@@ -42,7 +45,7 @@ export class LaneShare implements ClaimThrottle {
   readonly #notBegun = new Set<HeldClaim>()
   readonly #blocked = new BlockedClaimants()
 
-  /** How many sources share the lanes. */
+  /** How many sources feed the same downstream operators, including this one. */
   get sources(): number {
     return this.#pool?.outlet.isOpen ? this.#pool.shares.size : 1
   }
@@ -97,7 +100,7 @@ export class LaneShare implements ClaimThrottle {
     this.#updateAll()
   }
 
-  /** Resumes the claim loops if they have room now. */
+  /** Wakes this source's claim loop if it was blocked, and may now claim. */
   update(): void {
     if (this.#pool) this.#pool.lanes = Math.max(this.#pool.lanes, this.#pool.outlet.demand)
     if (!this.#blocked.isEmpty && this.#room > 0) this.#blocked.resume()
@@ -115,11 +118,16 @@ export class LaneShare implements ClaimThrottle {
     return Math.max(freeLanes, this.#mayClaimOneMore(this.#pool) ? 1 : 0)
   }
 
-  /** Whether this source may claim one message although no lane is free. That message waits for the next free lane. */
+  /**
+   * Whether this source may claim one message although no lane (concurrency slot) is free. That message waits for the
+   * next free lane.
+   */
   #mayClaimOneMore({ outlet, holders, requested, notBegun }: Pool): boolean {
-    // With `autoAck`, a message that is settled may still wait for a lane.
+    // Refuse if this source already has a message that is requested or waiting. With `autoAck`, a waiting message is
+    // already acked and no longer counted, so check the downstream buffer too.
     if (this.#requested + this.#notBegun.size > 0 || (this.#isAutoAck && outlet.hasValues)) return false
-    // Leave the free lanes to the claim requests in flight. Otherwise a fast source would take them all, one by one.
+    // A source that already holds a message must leave the free concurrency slots to the other sources' pending claim
+    // requests. Otherwise a fast source would take all slots, one by one.
     return !holders.has(this) || requested + notBegun < outlet.demand + holders.size
   }
 }

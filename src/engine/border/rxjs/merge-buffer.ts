@@ -16,24 +16,34 @@ import type { Input } from './box.ts'
 import { hasFinalizer, type Link } from './links.ts'
 
 /**
- * How long a handler pauses while no call of the operator finishes. A call may hang, or wait for a later message. So the handler
- * then continues without backpressure, until the buffer is empty.
+ * The longest time for which a handler is paused while no call in the downstream `concatMap` or `mergeMap` finishes.
+ * Such a call may hang, or wait for a later message. So after this time, the handler runs without backpressure until
+ * the buffer is empty.
  */
 const MAX_PAUSE_MS = 30_000
-/** The limit while a `request()` to the handler's queue is pending. A call may be waiting for that reply, which times out after 10 s. */
+/**
+ * A shorter limit on the handler's pause, which applies while a `request()` to the handler's queue is pending. A
+ * downstream call may be waiting for the reply, which the paused handler must produce before the request times out
+ * after 10 s.
+ */
 const MAX_PAUSE_FOR_REQUEST_MS = 5_000
 
 export class MergeBuffer {
   #size = 0
-  /** Only an operator with a buffer gives its inner subscribers a finalizer, which starts the next call. `switchMap` does not. */
+  /**
+   * The first inner subscriber that the operator has created. It reveals whether the operator has a buffer: `concatMap`
+   * and `mergeMap` give it a finalizer that starts the next buffered value, and `switchMap` does not.
+   */
   #firstCall: Link | undefined
   #isOverdue = false
   readonly #pausedLanes = new Fifo<() => void>()
-  /** Present while a lane or a source waits for the buffer to shrink. */
+  /** Present while a handler or a source is paused until the buffer shrinks. */
   #pause: { readonly scope: Scope; readonly changed: PromiseWithResolvers<void>; timer?: Timer | undefined } | undefined
   #closing: Promise<void> | undefined
 
-  /** The number of values that hold the handler back. */
+  /**
+   * The number of values in the operator's buffer. It is 0 after a pause has timed out, so that the handler continues.
+   */
   get size(): number {
     return this.#isOverdue || !hasFinalizer(this.#firstCall) ? 0 : this.#size
   }
@@ -42,7 +52,10 @@ export class MergeBuffer {
     this.#size += 1
   }
 
-  /** A call for a value that `onValue` has not counted, such as a tick of a merged timer, can only make the buffer seem smaller. */
+  /**
+   * Records that the operator has taken a value from its buffer, and started a call for it. If `onValue` never counted
+   * that value, such as the tick of a merged timer, the buffer only seems smaller than it is, which is harmless.
+   */
   onCall(inner: Link): void {
     this.#firstCall ??= inner
     this.#size = Math.max(0, this.#size - 1)
@@ -50,14 +63,20 @@ export class MergeBuffer {
     this.resume(this.#size)
   }
 
-  /** Pauses a lane, unless each buffered value already occupies another lane. */
+  /**
+   * Blocks one of the handler's lanes (concurrency slots) until the buffer shrinks. Returns `undefined` if there is
+   * already one blocked lane for each buffered value.
+   */
   pauseLane(scope: Scope): Promise<void> | undefined {
     if (this.#pausedLanes.size >= this.size) return undefined
     void this.whenChanged(scope)
     return new Promise((resolve) => this.#pausedLanes.push(resolve))
   }
 
-  /** Fulfils when a call starts or the pause ends. A consumer that closes ends the pause, because only a read reports its end. */
+  /**
+   * Resolves when the operator starts a call, or the pause ends. The pause also ends when an upstream consumer closes,
+   * because a paused handler does not call `next()`, and so would never learn that its source has ended.
+   */
   whenChanged(scope: Scope): Promise<void> {
     this.#closing ??= Promise.race(scope.consumers.map(({ closed }) => closed)).then(() => {
       this.#closing = undefined
@@ -67,7 +86,10 @@ export class MergeBuffer {
     return this.#pause.changed.promise
   }
 
-  /** Resumes all paused lanes except the last `keep`, and wakes the waiting sources. */
+  /**
+   * Unblocks the handler's paused concurrency slots, except for the last `keep`, and wakes the sources that wait for
+   * the buffer.
+   */
   resume(keep = 0): void {
     const pause = this.#pause
     if (!pause) return
@@ -78,7 +100,10 @@ export class MergeBuffer {
     if (this.#pausedLanes.size > 0) void this.whenChanged(pause.scope)
   }
 
-  /** Checks at intervals whether the pause has lasted too long, because a `request()` may begin at any time. */
+  /**
+   * Starts a timer that ends the pause if it has lasted too long. It checks at intervals, because the limit becomes
+   * shorter as soon as a `request()` to the queue is pending.
+   */
   #startTimer(scope: Scope, elapsedMs: number): Timer | undefined {
     const sources = scope.consumers.map(({ context }) => context)
     const pausedMs = elapsedMs + MAX_PAUSE_FOR_REQUEST_MS
@@ -98,7 +123,10 @@ function hasPendingRequest({ queue }: ClaimContext): boolean {
   return [...queue.hints.members].some(({ isRequester }) => isRequester)
 }
 
-/** Finds the fullest buffer downstream that holds the handler back. The search ends at a `share`, whose other subscribers keep their rate. */
+/**
+ * Finds the downstream RxJS `concatMap` or `mergeMap` with the most buffered values, if any has some. The search stops
+ * at a `share`, because pausing the handler would also slow down the other subscribers of that `share`.
+ */
 export function findBusyBuffer(scope: Scope): MergeBuffer | undefined {
   let fullest: MergeBuffer | undefined
   let input: Input | undefined = scope.border.input

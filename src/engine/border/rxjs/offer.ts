@@ -10,7 +10,10 @@ import type { Deliveries } from '../../delivery/delivery.ts'
 import type { Box } from './box.ts'
 import type { Offers } from './offers.ts'
 
-/** The `Offers` that has made an offer, whatever the type of its values. */
+/**
+ * The `Offers` instance that has pushed a message into an RxJS operator, without the methods that depend on its value
+ * type.
+ */
 type Maker = Omit<Offers<unknown>, keyof Reader<unknown>>
 
 export class Offer {
@@ -19,14 +22,14 @@ export class Offer {
   readonly number: number
   readonly offers: Maker
   /**
-   * The operators that may hold the offer. There are several if it has taken several paths, or has come out of another
-   * box than it went into.
+   * The RxJS operators that may hold this message now. There are several if the message has taken several paths, or has
+   * come out of a different operator than the one it entered.
    */
   readonly places: Box[] = []
-  /** `true` once the offer has left its first box. */
+  /** `true` once the message has left the first RxJS operator that it entered. */
   hasMoved = false
 
-  /** `number` is the offer's sequence number within its `Offers`, starting at 1. */
+  /** `number` counts the messages or batches that the source has pushed into RxJS, starting at 1. */
   constructor(claims: readonly HeldClaim[], isBatch: boolean, number: number, offers: Maker) {
     this.claims = claims
     this.isBatch = isBatch
@@ -43,8 +46,8 @@ export class Offer {
   }
 
   /**
-   * Records that the offer has moved from the box `from` to the box `place`. Omit `from` if a flow has emitted the
-   * offer.
+   * Records that the message has moved from the RxJS operator `from` to the operator `place`. Omit `from` if the
+   * message comes from a Millrace flow.
    */
   moveTo(place: Box, from = this.places.at(-1)): void {
     const index = from ? this.places.indexOf(from) : -1
@@ -55,7 +58,8 @@ export class Offer {
 }
 
 /**
- * Call it when a lane, a loop or `handle` takes a value. Marks the offers of its deliveries as begun, and returns them.
+ * Call it when a handler or a loop takes a value that has passed through RxJS operators. Tells the sources of its
+ * messages that work on them has begun, and returns the `Offer` that tracks each message.
  */
 export function beginOffers(value: unknown, deliveries: Deliveries, by?: 'handle'): Offer[] {
   const begun = offersIn(deliveries)

@@ -26,27 +26,30 @@ interface Candidate {
   readonly output: Link
   readonly within: BoxSubscription
   /**
-   * The functions that start the waiting flows. A flow needs its sink's scope, so it waits until the candidate is
-   * decided.
+   * The functions that start the subscribed flow. A flow must know its sink when it starts. So these calls are deferred
+   * until it is known whether this subscription is an operator's input or an independent pipeline.
    */
   readonly starts: (() => void)[]
 }
 
-/** The innermost `BoxSubscription` whose `subscribe` is on the call stack. */
+/** The innermost subscription to an RxJS Observable whose `subscribe` call is on the stack right now. */
 export const current = new Ambient<BoxSubscription>()
-/** The candidate that is subscribing now. */
+/** Set while user code subscribes to a flow, and it is not yet known whether that code is a hand-written operator. */
 const undecided = new Ambient<Candidate>()
 
-/** One subscription to an Observable that is not a flow. `source` is the flow from which `pipe` has made that Observable. */
+/**
+ * One subscription to a plain RxJS Observable, such as the output of an operator. It watches which flows are subscribed
+ * to meanwhile, to find the operator's input. `source` is the flow that `pipe` gave to that operator.
+ */
 export class BoxSubscription {
   readonly source?: BaseFlow<unknown> | undefined
   /** The flows that user code has built during the subscribe. */
   readonly built = new Set<BaseFlow<unknown>>()
   readonly #output: Output<unknown>
   readonly #candidates: Candidate[] = []
-  /** The subscribers that a flow feeds. */
+  /** The subscribers that are known to get their values from a Millrace flow. */
   readonly #fed = new Set<Link>()
-  /** The latest subscription of a plain observer to `source`. */
+  /** The latest subscription that user code has made to `source` with callbacks, as a hand-written operator does. */
   #latest: Pick<Candidate, 'input' | 'output'> | undefined
 
   constructor(subscriber: Link, source?: BaseFlow<unknown>) {
@@ -66,15 +69,18 @@ export class BoxSubscription {
     try {
       return current.during(this, () => subscribing.during(this.#output, () => observable.subscribe(this.#output)))
     } finally {
-      // If the operator has no teardown for its input, add one. Otherwise the sink would wait for ever for a consumer
-      // after a `take` has unsubscribed.
+      // If a hand-written operator has no teardown that unsubscribes from its input, add one. Otherwise the input's
+      // consumer would keep running after a downstream `take` has unsubscribed, and the sink would wait for it for
+      // ever.
       const latest = this.#latest
       if (latest && !this.#hasTeardown(latest.input, this.#linksFrom(latest.output), before))
         this.#output.add(latest.input)
 
-      // If the source of `pipe` feeds the operator, a candidate is a side stream, as in `withLatestFrom`.
+      // If the operator already reads the flow that `pipe` gave it, any other flow that it subscribes to is a side
+      // stream, as in `withLatestFrom`, and not its input.
       const hasInput = this.source !== undefined && this.#fed.size > 0
-      // The last candidate without a handler is most likely the source.
+      // If the operator has subscribed to several flows, its input is most likely the last one that has no handler, so
+      // try that first.
       const ranked = this.#candidates.splice(0).reverse()
       for (const candidate of ranked.sort((a, b) => Number(a.flow.isHandled) - Number(b.flow.isHandled))) {
         const unfed = this.#linksFrom(candidate.output).filter((link) => !this.#fed.has(link))
@@ -108,8 +114,8 @@ export class BoxSubscription {
   }
 
   /**
-   * Whether user code has added a teardown by which one of these outputs can close the input. The first `before`
-   * finalizers of the box's own output are Millrace's, and do not count.
+   * Whether user code has added a teardown to one of the `outputs` that could unsubscribe `input`. The first `before`
+   * teardowns of this subscription's own output were added by Millrace, and do not count.
    */
   #hasTeardown(input: Link, outputs: readonly Link[], before: number): boolean {
     // Use a set to avoid an endless loop, because two subscriptions may contain each other.
@@ -132,14 +138,18 @@ export class BoxSubscription {
   }
 }
 
-/** Subscribes a plain observer to a flow: as the input of an operator, as a candidate, or as a sink of its own. */
+/**
+ * Subscribes the user's callbacks to a flow. The subscription is treated as the input of a hand-written operator if
+ * that is certain, as a possible input if it is not known yet, and otherwise as an independent pipeline.
+ */
 export function subscribeObserver<T>(
   flow: BaseFlow<unknown>,
   observer: Partial<Observer<T>>,
   subscribe: (input: Subscriber<T>) => Subscription,
 ): Subscription {
   const operator = observer.next && operatorOn(flow, observer)
-  // A Subject does not count as an operator, because its other subscribers may outlive the sink.
+  // A Subject is never treated as a hand-written operator. Its other subscribers may outlive the sink, so the sink's
+  // shutdown must not stop the flow that feeds the Subject.
   const mayBeOperator = observer.next && observer.complete && !isObservable(observer)
   return new Observable<T>((input) => {
     if (operator) return operator.addInput(input, () => subscribe(input))
@@ -147,26 +157,36 @@ export function subscribeObserver<T>(
   }).subscribe(observer)
 }
 
-/** Finds the operator to which `pipe` has handed this flow. It may subscribe late, after a delay or an error. */
+/**
+ * Finds the running operator that got this flow from `pipe`, if any. That operator may subscribe to the flow late, for
+ * example after a delay or an error.
+ */
 function operatorOn(flow: BaseFlow<unknown>, { complete }: Partial<Observer<never>>): BoxSubscription | undefined {
-  // Downstream of a handler, require a `complete` callback. Otherwise a shutdown would spend its whole grace period
-  // waiting for an operator that never completes.
+  // If the flow comes from a handler, accept the observer as an operator only if it has a `complete` callback. A
+  // shutdown waits for the operators after a handler to complete, and would spend its whole grace period on one that
+  // never does.
   if (current.value?.source === flow) return complete || !flow.isHandled ? current.value : undefined
   return complete && [...(flow.takers ?? [])].find(({ lacksInput }) => lacksInput)
 }
 
-/** Calls `start` as soon as the sink of the present subscription is known, and always within this tick. */
+/**
+ * Calls `start` at once, or, if the current subscription may be the input of a hand-written operator, as soon as that
+ * is decided. In both cases `start` runs within this tick.
+ */
 export function whenSinkIsKnown(flow: BaseFlow<unknown> | undefined, start: () => void): void {
   if (!undecided.value) return start()
   const { within, starts } = undecided.value
-  // An Observable that creates a flow is not an operator on that flow, so there is nothing to wait for. An operator of
-  // `pipe` is an exception, because it may build the flow from its source.
+  // If the enclosing Observable has built this flow itself, it cannot be an operator that received the flow, so start
+  // at once. An operator in `pipe` is an exception, because it may have built the flow from its own input.
   if (flow && within.built.has(flow) && !within.source) return start()
   const [inContext, output] = [captureContext(), subscribing.value]
   starts.push(() => inContext(() => subscribing.during(output, () => whenSinkIsKnown(flow, start))))
 }
 
-/** Hides the enclosing subscription and its sink from `subscribe`. */
+/**
+ * Runs `subscribe` as if no other subscription were in progress, so that the new subscription is not attached to the
+ * enclosing sink.
+ */
 function subscribeApart<R>(candidate: Candidate | undefined, subscribe: () => R): R {
   return current.during(undefined, () => undecided.during(candidate, () => subscribing.during(undefined, subscribe)))
 }

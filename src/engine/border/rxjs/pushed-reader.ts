@@ -36,25 +36,28 @@ export class PushedReader<T> implements Reader<T> {
     scope.inputs?.push(this)
   }
 
-  /** False when the readers have left. */
+  /** `false` once the downstream handler or loop has stopped reading. */
   get isOpen(): boolean {
     return !this.#reading.closed
   }
 
   /**
-   * The number of pending `next()` calls. A loop that is only busy with the values of another stream counts as wanting
-   * one result.
+   * The number of pending `next()` calls. It is 1 if a loop is busy only with values that are not messages or results,
+   * such as the ticks of a merged timer. Otherwise those values would keep the source from ever claiming.
    */
   get demand(): number {
     return this.#values.demand || (this.#unread.size > 0 && !this.hasValues ? 1 : 0)
   }
 
-  /** Deliveries or results wait for a reader. */
+  /** `true` if deliveries or a handler's results are buffered, and not read yet. */
   get hasValues(): boolean {
     return this.#unread.hasResults
   }
 
-  /** Whether an upstream handler with this many lanes must pause, because its earlier results have not been read. */
+  /**
+   * Whether an upstream handler must pause, because too many of its results are unread. `lanes` is that handler's
+   * concurrency.
+   */
   isBehind(lanes: number): boolean {
     return this.#unread.isBehind(lanes) && this.#mayPause && this.isOpen
   }
@@ -83,8 +86,8 @@ export class PushedReader<T> implements Reader<T> {
   }
 
   /**
-   * Pushes each value straight to `observer`, without a buffer. This reader is then not the outlet, so the sources see
-   * the demand of the next reader downstream.
+   * Pushes each value straight to `observer`, without a buffer. This reader then has no demand of its own, so upstream
+   * sources follow the demand of the next handler or loop downstream.
    */
   async each(observer: (value: T) => void): Promise<void> {
     const end = this.#values.next()
@@ -95,7 +98,8 @@ export class PushedReader<T> implements Reader<T> {
   async return(): Promise<void> {
     this.#reading.unsubscribe()
     unsubscribeIn(this.scope, () => this.#box?.output.unsubscribe(), this.scope.wasStopped)
-    // No reader will take these deliveries, so the stop need not wait for them.
+    // Nothing will read the buffered deliveries now. Release them, or the consumer's shutdown would wait for them in
+    // vain.
     releaseNewestFirst(this.#values.values.flatMap(deliveriesOf).map(({ held }) => held))
     this.#values.end()
     this.#notify()
@@ -107,8 +111,8 @@ export class PushedReader<T> implements Reader<T> {
     this.#unread.add(deliveriesOf(value).length > 0 ? 'delivery' : isResult ? 'result' : 'other')
     this.#values.push(value)
     if (isRequested) this.#onRead(value)
-    // Never pause the handler once groups or windows are buffered. The loop's body may be waiting for an earlier one to
-    // end, which needs further results.
+    // An Observable, such as a group of `groupBy`, is waiting in the buffer, so never pause the upstream handler again.
+    // The loop may be waiting for an earlier group to complete, which needs more results from that handler.
     else if (isObservable(value)) this.#mayPause = false
   }
 
@@ -130,8 +134,8 @@ export class PushedReader<T> implements Reader<T> {
     const exit: Subscriber<T> = new Subscriber<T>({
       next: (value: T) => {
         const deliveries = deliveriesOf(value)
-        // Check for `autoAck` here too, because the source could not see a stage that starts later, for example in a
-        // group.
+        // Reject `autoAck` if the next operator, such as `mapPayload`, needs its messages unacked. The source checks
+        // that too, but cannot see an operator that starts later, for example inside a group of `groupBy`.
         const error = refuseOtherCopy(value) ?? scope.refuseAutoAck(deliveries[0]?.held.options)
         if (error) return exit.error(error)
         if (deliveries.length === 0 && this.#box?.section.passing?.isResult) scope.expectSettlement()

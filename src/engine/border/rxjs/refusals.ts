@@ -7,7 +7,9 @@ import type { Scope } from '../../source/scope.ts'
 import type { ScopeOptions } from '../../source/scope-options.ts'
 import { chainOf, type Link } from './links.ts'
 
-/** How often one chain may subscribe to a closed flow. */
+/**
+ * How often `retry` or `repeat` may resubscribe to a closed flow before the subscriber downstream of them is completed.
+ */
 const MAX_REPEATS = 3
 /**
  * After this many subscriptions, a closed flow delays its completion by `SLOW_END_MS`. That slows down a loop that
@@ -24,8 +26,9 @@ export class Refusals {
   readonly #failedSinks = new WeakSet<ScopeOptions>()
 
   /**
-   * Returns the function that ends this subscription. The first subscription gets the error, which stops a `repeat()`.
-   * A later subscription may come from `retry()`, so it completes instead, unless it belongs to another sink.
+   * Returns the function that ends this subscription to the closed flow. The first subscription gets the error, which
+   * stops a `repeat()`. A later subscription probably comes from `retry()`, which another error would trigger again, so
+   * it completes instead. Each new sink still gets the error once.
    */
   endOf(subscriber: Link, { options }: Scope, clock: Clock): (error?: Error) => void {
     const isFirst = !this.#hasEmittedError || (options.isSink && !this.#failedSinks.has(options))
@@ -38,8 +41,9 @@ export class Refusals {
   }
 
   /**
-   * Completes a subscription. Neither an error nor a completion stops `repeat()` combined with `retry()`. So after a
-   * few rounds, this completes the first downstream subscriber that is the same in every round.
+   * Completes a subscription to the closed flow. A chain with both `retry()` and `repeat()` resubscribes after an error
+   * and after a completion. So after a few rounds, this completes the first subscriber downstream of those operators
+   * instead. That subscriber is recognised by being the same object in every round.
    */
   #complete(subscriber: Link, clock: Clock): void {
     const chain = chainOf(subscriber)

@@ -20,16 +20,21 @@ import { type Offer, offersIn } from './offer.ts'
 import { adoptStrays } from './strays.ts'
 import { letComplete, markWired } from './wiring.ts'
 
-/** The steps, the loop or the sink of Millrace downstream of a section. */
+/**
+ * The Millrace code that reads the output of a run of RxJS operators: a handler, another operator, a loop or a sink.
+ */
 export interface SectionReader {
   readonly outlet: Outlet | undefined
   /** Closes when the reader stops reading, which may be long after the last value. */
   readonly reading: Subscription
-  /** `true` if the values are buffered for lanes, which do not process them after a cancel. */
+  /**
+   * `true` if the values are buffered until a concurrency slot is free. Buffered values are not processed after a
+   * cancel.
+   */
   readonly buffersForLanes: boolean
 }
 
-/** The value that a box is getting right now. */
+/** The value that an RxJS operator (`box`) is receiving synchronously right now. */
 export interface Passing {
   readonly box: Box
   readonly number: number
@@ -44,15 +49,15 @@ export class Section {
   readonly exit: Link
   readonly reader?: SectionReader | undefined
   readonly tail: Tail
-  /** The scope of the flows that feed this section. */
+  /** The context in which the flows upstream of these RxJS operators are read. */
   readonly scope: Scope
-  /** The open boxes, by their output. */
+  /** The trackers of the RxJS operators that have not ended, keyed by each operator's output subscriber. */
   readonly boxes = new Map<Link, Box>()
   passing: Passing | undefined
   #latestOffer: Offer | undefined
   /**
-   * The callbacks of the errors that are passing through this section right now. Each is told whether its error was
-   * caught.
+   * One callback for each error that is passing through these RxJS operators right now. Each callback is told whether
+   * an operator has caught its error.
    */
   #crossing: Verdict[] = []
 
@@ -79,7 +84,7 @@ export class Section {
     markWired(exit)
   }
 
-  /** Whether the flow has RxJS operators outside this section. */
+  /** Whether the pipeline has other RxJS operators besides this run of them. */
   get hasOthers(): boolean {
     return [...this.scope.tails].some((tail) => tail.kind === 'operators' && tail !== this.tail)
   }
@@ -103,7 +108,8 @@ export class Section {
   }
 
   /**
-   * Call it before a flow ends this section's input. Warns if an abort, a close or a shutdown cuts off pending results.
+   * Call it before an upstream flow completes or fails these RxJS operators. Warns if an abort, a close or a shutdown
+   * is about to discard handler results that the operators still hold.
    */
   beforeEnd(error: Error | undefined): void {
     const { tail, scope } = this
@@ -112,8 +118,8 @@ export class Section {
   }
 
   /**
-   * Call it when a box fails. Attributes the error to the delivery that is passing, if any, and forwards it with
-   * `emit`.
+   * Call it when an RxJS operator emits an error. Attributes the error to the message that the operator is receiving
+   * right now, if any, and forwards the error by calling `emit`.
    */
   onError(box: Box, error: unknown, emit: () => void): void {
     const { passing } = this
@@ -127,7 +133,8 @@ export class Section {
   }
 
   /**
-   * Passes a flow's error into this section. `verdicts` are the callbacks of the upstream throws that have caused it.
+   * Passes an upstream flow's error into these RxJS operators. If an earlier RxJS operator threw that error for a
+   * message, the callbacks in `verdicts` are told whether it is caught.
    */
   enterError(error: unknown, input: Link, verdicts: Verdict[]): void {
     this.#crossing.push(...verdicts)
@@ -136,8 +143,8 @@ export class Section {
   }
 
   /**
-   * Call it when a flow is subscribed to. If `retry` is resubscribing, the message whose error it caught must be
-   * released before the next claim, to keep its position.
+   * Call it when one of these RxJS operators subscribes to a flow. That may be `retry` resubscribing after an error.
+   * The message that caused the error must then be released before the next claim, or later messages would overtake it.
    */
   onInputOpened(): void {
     this.#onCaught()

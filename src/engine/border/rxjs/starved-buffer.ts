@@ -35,7 +35,10 @@ export class StarvedBuffer {
     this.onStarved = onStarved
   }
 
-  /** Restarts the timer. Call it after each change of the offers. */
+  /**
+   * Restarts the timer if the deadlock exists now. Call it whenever a message is pushed into the operator, is taken
+   * from it or is settled.
+   */
   update(): void {
     this.#timer?.stop()
     this.#timer = this.findStarved()?.queue.clock.after(PATIENCE_MS, () => {

@@ -21,19 +21,24 @@ interface Leaving {
 /** The sink or the loop that is unsubscribing now. */
 const leaving = new Ambient<Leaving>()
 
-/** The scopes of the flows that were unsubscribed from within this microtask, while no sink was unsubscribing. */
+/**
+ * The contexts of the flows that were unsubscribed from during this microtask by something other than a sink. A sink
+ * that ends in the same microtask waits for them: see `adoptStrays`.
+ */
 const orphans: Scope[] = []
 
 /**
- * Makes the sink wait for the flows that were unsubscribed from just now. Call it when a section ends, because an
- * operator such as `timeout` unsubscribes from its input just before that.
+ * Makes the sink wait for the flows that were unsubscribed from in this microtask, because they probably fed that sink.
+ * Call it when a run of RxJS operators ends. An operator such as `timeout` unsubscribes from its input just before
+ * that.
  */
 export function adoptStrays(sink: Scope): void {
   if (sink.options.isSink) for (const scope of orphans) if (sink.isOlderThan(scope)) sink.onStray(scope.closed())
 }
 
 export function unsubscribeIn(scope: Scope, unsubscribe: () => void, isStop = leaving.value?.isStop ?? false): void {
-  // The strays of a stray belong to the same sink.
+  // If the unsubscribing flow is not itself a sink, keep the sink that began the unsubscribe. That sink must also wait
+  // for the flows further upstream.
   leaving.during(scope.options.isSink ? { scope, isStop } : (leaving.value ?? { scope, isStop: false }), unsubscribe)
 }
 
@@ -46,16 +51,17 @@ export function leaveFlow(scope: Scope, reader: Reader<unknown>, isShared: boole
   if (!leaving.value?.scope.options.isSink && orphans.push(scope) === 1) queueMicrotask(() => orphans.splice(0))
   if (!leaving.value || scope.options === leaving.value.scope.options) return void reader.return()
   const { scope: sink, isStop } = leaving.value
-  // A flow that is older than the sink is an independent worker that a `finalize` is ending. It keeps its own shutdown
-  // deadlines.
+  // A flow that started before the sink cannot be its input. It is an independent worker that a `finalize` callback is
+  // ending, so it keeps its own shutdown deadlines.
   if (!isShared && scope.isOlderThan(sink)) return void leaving.during(undefined, () => reader.return())
   if (isStop)
     for (const { queue, workload } of scope.sources) if (workload.hasClaims) queue.warnings.warn('hidden-source')
-  // Wait for whichever ends first. The reader may be waiting for code that holds no message, and the scope may have
-  // sources that a `share` keeps running.
+  // Wait until the reader has returned or the flow's consumers have closed, whichever comes first. Either may never
+  // happen: the reader may be waiting for code that holds no message, and a `share` may keep a consumer running.
   const ended = Promise.race([reader.return(), scope.closed()])
   sink.onStray(ended)
-  // Do not stop a scope that has its own reader further downstream, because that reader may continue.
+  // Apply the sink's shutdown deadlines to this flow, unless the flow also feeds another handler, loop or sink, which
+  // may want to continue.
   if (sink.options.isSink && !scope.border.hasReader) applyBounds(scope, sink.options, ended, isStop)
 }
 

@@ -23,8 +23,8 @@ export class Surplus<T> implements ClaimThrottle {
    */
   #releases = 0
   /**
-   * `true` if a claim request may have been in flight during a release. Its messages are released too, to keep the
-   * order.
+   * `true` if a claim request may have been in flight while messages were released. The messages in its reply are
+   * released too, because they would overtake the released ones.
    */
   #isClaimOutdated = false
 
@@ -47,12 +47,15 @@ export class Surplus<T> implements ClaimThrottle {
     if (this.#isClaimOutdated) this.#release(granted)
   }
 
-  /** Resumes the claim loop if it has room now. */
+  /** Wakes the source's claim loop if it was blocked, and may now claim. */
   update(): void {
     if (!this.#blocked.isEmpty && this.#room > 0) this.#blocked.resume()
   }
 
-  /** Releases all messages that were not offered, also those that are still being decoded. */
+  /**
+   * Releases all claimed messages that were not pushed into the RxJS operator yet, including those that are still being
+   * decoded.
+   */
   giveBack(): void {
     while (this.values.size > 0) this.values.shift()
     this.#isClaimOutdated = true

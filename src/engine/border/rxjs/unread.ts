@@ -12,16 +12,20 @@ type Kind = 'delivery' | 'result' | 'other'
 export class Unread {
   readonly #values = new Fifo<Kind>()
   readonly #counts = { delivery: 0, result: 0, other: 0 }
-  /** How many other values would be unread if there were no results. */
+  /**
+   * The backlog of values that are neither deliveries nor a handler's results, such as timer ticks. Every read lowers
+   * it, so it shows whether the loop could keep up with those values alone.
+   */
   #flood = 0
   /**
-   * How many extra results may enter. The loop may never catch up with a flood of other values, so each read then
-   * allows one more result, but no delivery.
+   * How many results the handler may emit beyond the usual limit. If other values, such as timer ticks, arrive faster
+   * than the loop reads, the buffer never empties, and the handler would starve. So each read then allows one more
+   * result.
    */
   #allowance = 0
   /**
-   * The number of unread results at which all upstream handlers pause. If one had a lower limit, it would starve until
-   * the others end.
+   * The number of unread results at which all upstream handlers pause: the highest concurrency among them. A handler
+   * with a lower limit would stay paused while the others keep the buffer filled.
    */
   #max = 1
 

@@ -8,13 +8,16 @@
  */
 export class Width {
   value = 1
-  /** Whether the estimate comes from calls or from arrays. Once an array has been seen, calls are ignored. */
+  /**
+   * Whether the estimate comes from concurrent calls of `handle`, or from the size of emitted arrays. Once an array has
+   * been seen, calls are ignored.
+   */
   shownBy: 'calls' | 'arrays' | undefined
   #wasFull = false
 
   /**
-   * Records that a reader has taken an array of `size` messages. `isFull` is `true` if the operator emitted the array
-   * although it had more messages, or could have waited for more.
+   * Records that the operator has emitted an array of `size` messages. `isFull` is `true` if the array was emitted
+   * because it had reached the operator's maximum size, and not because a timer fired.
    */
   onArray(size: number, isFull: boolean): void {
     if (this.shownBy === 'calls') this.value = 1
@@ -24,8 +27,9 @@ export class Width {
   }
 
   /**
-   * Records that a call has begun without waiting, while `others` were running. Once the operator has been full, the
-   * width no longer doubles, because each failed doubling would release messages.
+   * Records that a call of `handle` has begun without waiting, while `others` calls were running, and raises the
+   * estimate. Once the operator has been full, the estimate grows by one instead of doubling, because an estimate that
+   * is too high makes the source claim messages and release them again.
    */
   onCall(others: number): void {
     if (others === 0 || this.shownBy === 'arrays') return

@@ -12,14 +12,21 @@ import { isSubscriber } from '../../async/subscriber.ts'
 import { chainOf, finalizersOf, inputsOf, isOpen, joined, type Link, treeOf } from './links.ts'
 
 const wired = new WeakSet<object>()
-/** The subscribers that a flow feeds. They complete by themselves at a stop. */
+/**
+ * The subscribers that get their values from a Millrace flow. A shutdown completes that flow, so they need no help to
+ * complete.
+ */
 export const fed = new WeakSet<object>()
 
 export function markFed(chain: readonly Link[]): void {
   for (const link of chain) fed.add(link)
 }
 
-/** Marks all subscribers upstream of `root` as wiring, after a microtask. Call it while the pipeline subscribes. */
+/**
+ * Marks all subscribers upstream of `root` as part of the pipeline's initial set-up (its "wiring"), so that they never
+ * count as running work. Call it while the pipeline subscribes. It waits a microtask, until the subscribing has
+ * finished.
+ */
 export function markWired(root: Link): void {
   queueMicrotask(() => {
     for (const link of treeOf(root)) wired.add(link)
@@ -27,7 +34,8 @@ export function markWired(root: Link): void {
 }
 
 /**
- * Whether this is an open subscription that an operator has created for a value, instead of being part of the wiring.
+ * Whether this is an open subscription that an operator has created for a value, such as a timer or a promise.
+ * Subscriptions from the pipeline's initial set-up do not count.
  */
 export function isWait(finalizer: object): finalizer is Subscription {
   return isOpen(finalizer) && !isWiring(finalizer)
@@ -43,9 +51,9 @@ export function isCall(wait: Subscription): boolean {
 }
 
 /**
- * Makes sure that the completion of the sources reaches `root` at a shutdown. An endless stream that is merged in, or
- * that follows as in `concatWith` and `repeat`, would block it. So such a stream is completed once the results have
- * reached the operator that joins it.
+ * Makes sure that `root` completes at a shutdown, when the queue sources have completed. An endless stream would
+ * prevent that if it is merged in, or follows the source as in `concatWith`. So such a stream is completed too, once
+ * the source's completion has reached the operator that joins the two.
  */
 export function letComplete(root: Link, sourcesCompleted: Promise<boolean>): void {
   for (const output of treeOf(root)) {
@@ -58,8 +66,9 @@ export function letComplete(root: Link, sourcesCompleted: Promise<boolean>): voi
 }
 
 function onInputEnded(ended: Link, output: Link, sourcesCompleted: Promise<boolean>): void {
-  // A `share` hides which subscribers a flow feeds. This input has ended during the shutdown, so assume that a flow
-  // feeds them.
+  // Millrace cannot always see which subscribers a flow feeds, because a `share` hides the connection. This input has
+  // ended during the shutdown, which suggests that a flow feeds it. So mark the subscribers downstream of it
+  // accordingly.
   markFed(chainOf(output))
   // Leave a hand-written operator to complete by itself. It may hold results that no subscriber reveals.
   if (joined.has(ended)) return

@@ -1,9 +1,10 @@
 /**
- * Defines `checkpoint()`, with which a resumable split (`flatMapPayload` or `mapParts`) marks a position in its input
- * from which it can resume. The user's function yields checkpoints, and `engine/splits` stores them.
+ * Defines `checkpoint()`. The operators `flatMapPayload` and `mapParts` call a user's function that splits one message
+ * into many items, such as the rows of a file. That function can yield a checkpoint between two items, to mark a
+ * position from which it can resume after an interruption. `engine/splits` stores the checkpoints.
  *
- * A checkpoint is yielded between the items, instead of being saved with `delivery.advance()`. A stream that reads
- * ahead would call `advance()` before the earlier items are done.
+ * The function cannot use `delivery.advance()` for this. A stream that reads ahead would call `advance()` before the
+ * earlier items are done, and a crash would then skip those items.
  */
 
 /**

@@ -14,8 +14,8 @@ export interface OutlastOutagesOptions {
    * are sure that the service is down, throw an `Outage` instead.
    *
    * Millrace treats a matching error like a timeout: a message that keeps failing while others succeed still uses up
-   * its attempts. There is one difference. If `retry.attempts` is set, a timeout always uses an attempt, but a matching
-   * error still lets the message wait without using an attempt.
+   * its attempts. There is one difference. If `retry.attempts` is set, a timeout normally uses an attempt, but a
+   * matching error still lets the message wait without using an attempt.
    */
   readonly when?: (error: unknown) => boolean
   /**

@@ -1,7 +1,7 @@
 /**
- * The public options and result of `deadLetters.requeue()` and `requeueAll()`, for repairing a payload, and for taking
- * back dead letters that `deadLetter({ to })` has moved to another queue. `queue/repair.ts` and `queue/send-back.ts`
- * implement them.
+ * The public option and result types of `queue.deadLetters.requeue()` and `requeueAll()`. They cover two features:
+ * replacing the payload of a dead letter while it is requeued (`queue/repair.ts`), and requeuing dead letters that
+ * `deadLetter({ to })` has moved to another queue (`queue/send-back.ts`).
  */
 import type { DeadLetterFilter, ForwardTarget } from './queue.ts'
 

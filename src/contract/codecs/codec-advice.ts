@@ -1,6 +1,8 @@
 /**
  * Builds the advice at the end of a `PayloadError`, when the `json()` codec has rejected a payload. `codec.ts` calls
- * it. The right fix depends on the value: convert it, use `json({ strict: false })`, or join a transaction.
+ * it. The advice depends on the rejected value. The user may have to convert the value, or use
+ * `json({ strict: false })`. If the value is a database connection or transaction, the user probably meant to enqueue
+ * inside that transaction.
  */
 
 /**

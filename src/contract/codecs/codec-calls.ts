@@ -3,8 +3,9 @@
  * methods, the HTTP server and workflows call codecs through this file.
  *
  * If a codec throws `RetryAfter` or `BackendUnavailableError`, a service that it needs is down, and the value is not at
- * fault. The error is rethrown unchanged, and may pass through a handler. So a `WeakMap` records which errors came from
- * a codec.
+ * fault. The error is rethrown unchanged, for example to a handler that has called `enqueue`. If that handler then
+ * throws the error, the engine must still recognise it as the codec's outage. So a `WeakMap` records which errors came
+ * from a codec.
  */
 import { isAnyArrayBuffer } from 'node:util/types'
 import { BackendUnavailableError, describeValue, PayloadError, RetryAfter } from '../errors/errors.ts'
@@ -12,7 +13,10 @@ import { isolate } from '../runtime/background.ts'
 import { type AsyncCodec, bytes, JSON_CODEC } from './codec.ts'
 
 const DEFAULT_OUTAGE_MS = 1_000
-/** The minimum wait after a codec's outage. Without it, `RetryAfter(0)` would cause a busy loop. */
+/**
+ * The minimum wait after a codec has reported that a service it needs is down. Without a minimum, a codec that throws
+ * `RetryAfter(0)` would cause a busy loop.
+ */
 const MIN_OUTAGE_MS = 10
 
 const outages = new WeakMap<object, number>()
@@ -42,8 +46,8 @@ export function decodeBy<T>(codec: AsyncCodec<T>, stored: Uint8Array): T | Promi
 }
 
 /**
- * Runs `work`, and resolves to `undefined` if a codec or a schema rejects the value. It rethrows an outage of the
- * codec, which says nothing about the value.
+ * Runs `work`, and resolves to `undefined` if a codec or a schema rejects the value. If the codec has failed because a
+ * service that it needs is down, the value may well be valid, so that error is rethrown.
  */
 export async function unlessRefused<R>(work: () => R | PromiseLike<R>): Promise<R | undefined> {
   try {

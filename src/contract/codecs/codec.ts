@@ -97,8 +97,8 @@ export function bytes(): Codec<Uint8Array> {
 const MAX_SIMPLE_DEPTH = 64
 
 /**
- * Wraps a value that is already encoded. Millrace passes its bytes on unchanged, because decoding and encoding them
- * again could round numbers.
+ * Wraps a value that is already encoded as bytes. Millrace passes those bytes on unchanged, because decoding the value
+ * and encoding it again could round its numbers.
  */
 export class Encoded {
   readonly bytes: Uint8Array
@@ -109,8 +109,8 @@ export class Encoded {
 }
 
 /**
- * Whether a codec is only a placeholder for a custom codec that this process does not have. Its output is fit for
- * display, but must not be stored.
+ * Whether a codec is only a placeholder, which a tool uses for a queue whose custom codec this process does not have.
+ * What the placeholder decodes is fit for display, but must not be stored again.
  */
 export function isStandIn(codec: object): boolean {
   return 'isStandIn' in codec
@@ -182,8 +182,9 @@ export function encodeLooseJson(value: unknown, field: string): Uint8Array {
 }
 
 /**
- * Encodes a value as strictly as `json()` does. A `PayloadError` names `field`, and may suggest another codec for the
- * queue option `option`.
+ * Encodes a value as strictly as `json()` does. If the value is invalid, the `PayloadError` calls it `field`, such as
+ * `'payload'`. `option` names the queue option, such as `codec`, with which the user could choose a more lenient codec.
+ * The error may suggest that.
  */
 export function encodeJson(value: unknown, field: string, option?: CodecOption): Uint8Array {
   try {

@@ -2,9 +2,9 @@
  * Parses and copies JSON without rounding its numbers. The HTTP server and the CLI use it for input from other
  * programs, which may contain 64-bit ids.
  *
- * `JSON.parse` checks the syntax, and a second pass walks over the tokens of the valid text. A reviver could also see
- * the source text of each number, but it would miss duplicate property names, and deep nesting would overflow the
- * stack.
+ * `JSON.parse` checks the syntax. A second pass then walks over the tokens of the valid text, and sees each number as
+ * it was written. A reviver function for `JSON.parse` could also see the source text of each number, but it would miss
+ * duplicate property names, and deep nesting would overflow the stack.
  */
 import { describeValue, PayloadError } from '../errors/errors.ts'
 import { MAX_DEPTH, tooDeep } from './json-depth.ts'
@@ -54,8 +54,9 @@ export function isChangedFraction(token: string): boolean {
 }
 
 /**
- * Whether a number literal survives parsing. `5000.0` does. `0.10000000000000001` also counts as exact, because C and
- * other languages print the double 0.1 with 17 digits.
+ * Whether a number literal keeps its value when it is parsed to a JavaScript number. For example, `5000.0` keeps its
+ * value. `0.10000000000000001` also counts as exact, because C and other languages print the double 0.1 with those 17
+ * digits.
  */
 export function isExact(literal: string): boolean {
   const number = Number(literal)
@@ -84,8 +85,8 @@ export class Scanner {
   }
 
   /**
-   * Returns the next token, or `''` at the end. Strings are normalised to their shortest form, because Python escapes
-   * every non-ASCII character.
+   * Returns the next token, or `''` at the end. A string token is rewritten without unnecessary escapes. This saves
+   * space, because Python's JSON encoder escapes every non-ASCII character.
    */
   next(): string {
     const found = this.#pattern.exec(this.text)

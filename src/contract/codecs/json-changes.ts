@@ -11,12 +11,15 @@ import { isChangedFraction, isExact, isLongInteger, parseQuoting, Scanner } from
 const MIN_LENGTH = 16
 /** Programs print a double with up to 17 significant digits. */
 const MAX_PRINTED_DIGITS = 17
-/** A fraction with this many digits before its point may be an amount of money, so it is always checked exactly. */
+/**
+ * A decimal number with this many digits before its point may be a large amount of money whose cents would be rounded.
+ * So it always gets the exact check, and never the cheap test for a printed double.
+ */
 const MANY_WHOLE_DIGITS = 14
 
 /**
- * A trailing line feed marks JSON that another program has written. Our encoder never writes one, and every JSON parser
- * ignores it.
+ * A line feed at the end of stored JSON marks it as written by another program. Our encoder never writes a trailing
+ * line feed, and every JSON parser ignores it.
  */
 const FOREIGN_MARK = 0x0a
 const [QUOTE, POINT, ZERO, NINE] = [0x22, 0x2e, 0x30, 0x39]
@@ -34,9 +37,8 @@ const inexact = new WeakSet<Uint8Array>()
 
 /**
  * If the JSON has integers beyond 2^53 that another program has written, parses it again with those integers as
- * strings. Otherwise returns `undefined`.
- *
- * It looks for `FOREIGN_MARK` in the last two bytes, because in a stored result a space may follow the mark.
+ * strings. Otherwise returns `undefined`. JSON from another program may end with a marker byte (`FOREIGN_MARK`). The
+ * function looks for that byte in the last two positions, because in a stored result a space may follow it.
  */
 export function withLongIntegers(stored: Uint8Array, text: string): unknown {
   const numbers = longNumbersIn(stored)
@@ -48,8 +50,9 @@ export function withLongIntegers(stored: Uint8Array, text: string): unknown {
 }
 
 /**
- * Appends `FOREIGN_MARK` to JSON from another program, if one of its long integers could be mistaken for a number that
- * our encoder has written. Otherwise returns the same bytes.
+ * Marks JSON as written by another program, by appending a line feed (`FOREIGN_MARK`). The mark is needed only if the
+ * JSON has a long integer that looks exactly like a JavaScript number that our encoder has written. Without the mark,
+ * that integer would be decoded as a number, and lose digits. Any other JSON is returned unchanged.
  */
 export function markForeign(bytes: Uint8Array): Uint8Array {
   return longNumbersIn(bytes).some(looksLikeOurs) ? Buffer.concat([bytes, Buffer.of(FOREIGN_MARK)]) : bytes

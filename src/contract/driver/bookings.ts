@@ -1,6 +1,7 @@
 /**
- * The request and response types of `QueueDriver.book`, with which the workers of a shared `rateLimit` reserve capacity
- * in the store. `sources/lifecycle/bookings.ts` has the algorithm.
+ * The request and response types of `QueueDriver.book`. When several workers share one `rateLimit`, each worker calls
+ * that method to reserve capacity in the store before it starts a call. `sources/lifecycle/bookings.ts` has the
+ * algorithm.
  */
 import { hash } from 'node:crypto'
 

@@ -13,8 +13,8 @@
 export type LeaseState = 'expired' | 'restored' | 'failed'
 
 /**
- * A wildcard id that no real message has. If `outcome(ANY_ID, true)` is called, an in-process store sends an `outcome`
- * hint when any message next finishes.
+ * A wildcard message id, which no real message has. After a call of `outcome(ANY_ID, true)`, an in-process store emits
+ * an `outcome` notification from `arrivals()` as soon as any message finishes.
  */
 export const ANY_ID = ''
 
@@ -30,12 +30,14 @@ export type Hint =
   /** A claimed message was cancelled, or `queue.retry()` has ended its claim. */
   | { readonly kind: 'cancel'; readonly id: string }
   /**
-   * A request has finished, or a message that `outcome(id, true)` is watching. If `result` is included, the requester
-   * need not read it.
+   * A message that someone is waiting for has finished: either a `queue.request()`, or a message that is watched with
+   * `outcome(id, true)`. If `result` is included, the waiting caller need not read the result from the store.
    */
   | { readonly kind: 'outcome'; readonly id: string; readonly result?: Uint8Array }
   | { readonly kind: 'lease'; readonly state: LeaseState }
-  /** The store cannot be reached. The stream of hints continues. */
+  /** The store cannot be reached. This does not end the stream of notifications. */
   | { readonly kind: 'down'; readonly error: Error }
-  /** The driver is now connected, and receives hints from the store. It may have missed earlier ones. */
+  /**
+   * The driver is now connected, and receives notifications from the store. It may have missed earlier notifications.
+   */
   | { readonly kind: 'up' }

@@ -1,7 +1,7 @@
 /**
- * Decides whether a store schedules a new message by its absolute `readyAt` or by its relative `delayMs`. `readyAt` is
- * more exact, but is wrong if the producer's clock is far off. The stores share this rule, and `Dates.plan` repeats it
- * in Lua for Redis.
+ * Decides how a store computes when a delayed message becomes ready. A new message can carry both an absolute time
+ * (`readyAt`) and a relative delay (`delayMs`). The absolute time is more exact, but is wrong if the producer's clock
+ * differs much from the store's. All stores use this rule. For Redis, the Lua function `Dates.plan` repeats it.
  */
 import type { NewMessage } from './changes.ts'
 

@@ -16,14 +16,17 @@ interface Tried {
   readonly state: string
   readonly attempt: number
   readonly lastError?: string | undefined
-  /** The attempt whose backoff a person has skipped by making the message ready. */
+  /**
+   * If someone has made the message ready early, skipping its backoff delay: the number of the attempt for which that
+   * happened.
+   */
   readonly promotedAttempt?: number | undefined
 }
 
 /**
- * Whether a message has failed, and waits for its next attempt. That still holds after its backoff is over, until it
- * runs again or a person makes it ready. A ready message whose worker has crashed does not count, because it did not
- * fail by itself.
+ * Whether a message has failed, and waits for its next attempt. A message still counts as waiting after its backoff is
+ * over, until it runs again. Two kinds of ready message do not count: a message that a person has made ready early, and
+ * a message whose worker has crashed, because its handler reported no failure.
  */
 export function waitsForRetry({ state, attempt, lastError, promotedAttempt }: Tried): boolean {
   if (attempt === 1) return false
@@ -82,8 +85,9 @@ export const MAX_COUNTED_RETRIES = 10_000
 export const MAX_SEARCHED_FOR_RETRIES = 500
 
 /**
- * Builds a `RetryCount` from a count that stopped at `MAX_COUNTED_RETRIES + 1`. Reaching that extra entry shows that
- * the count is partial.
+ * Builds a `RetryCount` from the number of retries that a store has found. The store counts up to
+ * `MAX_COUNTED_RETRIES + 1`. If it finds that one extra retry, the real number is above the limit, so the count is
+ * marked as partial.
  */
 export function boundedCount(found: number): RetryCount {
   return { count: Math.min(found, MAX_COUNTED_RETRIES), isPartial: found > MAX_COUNTED_RETRIES }

@@ -77,8 +77,8 @@ export const FALLBACKS: OptionalVerbs & ThisType<WholeDriver> = {
   exportQueue: refusal('copy'),
   exportMessages: refusal('copy'),
   importMessages: refusal('copy'),
-  // This can be missing despite `features.keyLimits`: a wrapper around a backend may copy all feature flags, but
-  // forward only the methods that it knows.
+  // A driver can lack this method although its backend declares `features.keyLimits`. That happens if a user's wrapper
+  // around a backend copies all feature flags, but forwards only the methods that it knows.
   setKeyLimits: refusal('keyLimits', 'setKeyLimits: its driver, or a wrapper, lacks that method'),
 }
 
@@ -139,8 +139,9 @@ export function openDriver(backend: Backend, queue: string, owner?: BackendOwner
 }
 
 /**
- * Whether the backend's own driver lacks this optional method. Use it only if you must behave differently then.
- * Otherwise just call the method.
+ * Whether the backend's own driver lacks this optional method. Most callers need no such check, because the wrapped
+ * driver (`WholeDriver`) has a fallback or a rejecting stub for each missing method. Use this function only if your
+ * code must behave differently without the real method.
  */
 export function lacksVerb(driver: WholeDriver, verb: OptionalVerb): boolean {
   return !driver[ORIGIN].own[verb]
@@ -176,7 +177,10 @@ export async function sampleDeadLetters(driver: WholeDriver, limit: number): Pro
     : driver.lastDeadLetters(limit)
 }
 
-/** The prefix of a `readRetries` cursor that is past the delayed retries, and points into the ready ones. */
+/**
+ * The prefix that `readRetries` adds to a page cursor once it has listed all delayed retries, and has moved on to the
+ * ready retries.
+ */
 const AMONG_READY = 'ready/'
 
 /** Reads a page of retries: first the delayed ones, and then those that are due. */
@@ -202,8 +206,9 @@ export async function readRetries(
 }
 
 /**
- * Resumes the queue or the key, unless it was paused again since the caller read `pausesTotal`. Without `pausesTotal`,
- * it always resumes. Resolves to whether it has resumed.
+ * Resumes the queue or the key, unless someone has paused it again since the caller read `stats()`. To detect that, the
+ * caller passes the count of pauses that it saw, as `pausesTotal`. Without that count, the function always resumes.
+ * Resolves to whether it has resumed.
  */
 export async function endSeenPause(
   driver: WholeDriver,

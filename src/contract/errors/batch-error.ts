@@ -23,7 +23,9 @@ const MISPLACED =
  */
 export class BatchError extends MillraceError {
   readonly code = 'ERR_MILLRACE_BATCH'
-  /** Private, so that a logger does not print the payloads. */
+  /**
+   * The field is private, so that a logger that prints this error does not print the payloads of the failed deliveries.
+   */
   readonly #failed: readonly Delivery<unknown>[] | undefined
 
   constructor(cause: unknown, options: { readonly failed?: readonly Delivery<unknown>[] } = {}) {
@@ -59,8 +61,9 @@ export function areDeliveries(list: unknown): list is readonly Delivery<unknown>
 }
 
 /**
- * Detects a list of deliveries that was passed anywhere but in `options.failed`. Ignoring it would mean "all have
- * failed", and good messages would become dead letters.
+ * Detects that the user has passed the list of failed deliveries in the wrong place, instead of in `options.failed`.
+ * Without `options.failed`, the error means that the whole batch has failed. So ignoring the mistake would turn good
+ * messages into dead letters.
  */
 function hasMisplacedList(cause: unknown, options: object): boolean {
   const isList = (value: unknown): boolean => areDeliveries(value) && value.length > 0

@@ -41,8 +41,8 @@ export function errorAsJson(error: Error): object {
  * Makes `shown`, the result of `toJSON`, look like the error itself: it gets the error's prototype, and non-enumerable
  * accessors for the error's other members.
  *
- * A logger's replacer function typically tests `value instanceof Error`, and then reads the stack. But `JSON.stringify`
- * passes it only the result of `toJSON`.
+ * Loggers need this. A logger's replacer function typically tests `value instanceof Error`, and then reads the stack.
+ * But `JSON.stringify` calls `toJSON` first, so the replacer receives `shown` instead of the error.
  */
 function standingInFor(error: Error, shown: object): object {
   // Hide the inherited `toJSON`, because some serialisers would call it again on this result.

@@ -7,8 +7,8 @@ export const DEFAULT_WAIT_MS = 1_000
 const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 const YEAR_MS = 365 * UNIT_MS.d
 /**
- * A header value from this number up is an epoch time rather than a duration. As a duration in seconds it would be 31
- * years, and as an epoch time it is in 2001.
+ * A numeric header value of at least this number is read as an epoch time in seconds, rather than as a duration. This
+ * is safe, because such a duration would be 31 years or more, while such an epoch time is in 2001 or later.
  */
 const FIRST_EPOCH_SECONDS = 1e9
 /** One part of a duration such as `1m30s` or `2 minutes`. */
@@ -40,8 +40,8 @@ export const withGuessedWait = new WeakSet<object>()
  * and `undefined` if none is readable. An invalid number is returned unchanged, for the constructor to reject.
  */
 export function waitMsOf(wait: unknown): number | undefined {
-  // A number within a year of now is an epoch time. Any other large number stays a duration, because it may mean "until
-  // somebody resumes the queue".
+  // A number that is within a year of the current epoch time is treated as a timestamp. Any other large number is
+  // treated as a duration, because a user may pass a huge wait to mean "until somebody resumes the queue".
   if (typeof wait === 'number') return isEpochMs(wait) ? Math.max(0, wait - Date.now()) : wait
   const isHeader = typeof wait === 'string' || Array.isArray(wait)
   const waits = isHeader ? String(wait).split(BETWEEN_VALUES).map(headerMsOf) : [objectMsOf(Object(wait))]
@@ -50,8 +50,8 @@ export function waitMsOf(wait: unknown): number | undefined {
 }
 
 /**
- * Reads the `inPlace` option, and also accepts the misspellings `inplace` and `in_place`. Ignoring those would repeat
- * work that the caller wants to keep.
+ * Reads the `inPlace` option of `RetryAfter`, and also accepts the misspellings `inplace` and `in_place`. If a misspelt
+ * option were ignored, the message would return to the queue, and the work that was already done on it would run again.
  */
 export function inPlaceOf(options: { readonly inPlace?: boolean } | undefined): { readonly inPlace?: boolean } {
   const [, misspelt] = Object.entries(options ?? {}).find(([name]) => /^in[_-]?place$/i.test(name)) ?? []

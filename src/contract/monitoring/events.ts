@@ -1,6 +1,6 @@
 /**
  * The public types with which the engine tells user code what has happened: the events of `source.events`, the argument
- * of `onFailure`, warnings, and the summaries that a sink or `source.stop()` resolves to.
+ * of `onFailure`, warnings, and the summaries to which `runWorker`, `source.stop()` and similar functions resolve.
  */
 import type { WarningCode } from './warning-codes.ts'
 
@@ -137,8 +137,9 @@ export type SourceEvent =
    */
   | { readonly type: 'setting-changed'; readonly field: string; readonly from: unknown; readonly to: unknown }
   /**
-   * An ephemeral queue or a topic's group has lost `missed` messages, because it was full, they expired, or it keeps no
-   * dead letters. `missed` is `undefined` if the whole queue was deleted, so that the number is unknown.
+   * An ephemeral queue or a topic's group has lost `missed` messages. Messages are lost if the queue is full, if they
+   * expire, or if they fail permanently in a queue that keeps no dead letters. `missed` is `undefined` if the whole
+   * queue was deleted, so that the number is unknown.
    */
   | { readonly type: 'gap'; readonly missed: number | undefined }
   /** The consumer has claimed `count` messages from the store. */
@@ -168,7 +169,10 @@ export type SourceEvent =
    * attempt.
    */
   | { readonly type: 'codec-unavailable'; readonly id: string; readonly error: unknown; readonly delayMs: number }
-  /** The number of unsettled deliveries has reached `credit`, so the source delivers no more until one is settled. */
+  /**
+   * The number of unsettled deliveries has reached the source's `credit` option, so the source delivers no more
+   * messages until a delivery is settled.
+   */
   | { readonly type: 'credit-limited'; readonly credit: number }
   /**
    * The code that reads the source limits it to `limit` deliveries at a time. `why` names the cause:
@@ -191,8 +195,9 @@ export type SourceEvent =
    * The operators downstream of a handler were ended before they had processed all results of messages that are already
    * acked. `why` names the cause:
    *
-   * - `'grace'`: the grace period of a shutdown was over, or the sink unsubscribed from them.
-   * - `'source-signal'`: a source's signal aborted, which sent them an error.
+   * - `'grace'`: the grace period of a shutdown was over, or the function that runs the pipeline unsubscribed from
+   *   those operators.
+   * - `'source-signal'`: a source's `AbortSignal` aborted, which sent those operators an error.
    * - `'unsubscribed'`: the consumer unsubscribed, or left its loop.
    *
    * `wasAtWork` is true if a function was still running on a result. Otherwise, results may have been waiting in a
@@ -206,8 +211,8 @@ export type SourceEvent =
   /** A setting has turned the `prefetch` of this worker off. */
   | { readonly type: 'prefetch-off'; readonly why: PrefetchObstacle }
   /**
-   * A message is still unsettled, and the consumer has settled no message for a whole lease period, or a loop has moved
-   * on without settling it.
+   * A message is still unsettled, and may have been forgotten. This is emitted if the consumer has settled no message
+   * for a whole lease period, or if a loop has moved on to the next message without settling this message.
    */
   | { readonly type: 'stalled'; readonly oldestUnsettledId: string }
   /**
@@ -222,8 +227,8 @@ export type SourceEvent =
    */
   | { readonly type: 'given-up'; readonly id: string }
   /**
-   * The message has lost its lease twice, so it may be crashing its process. The consumer processes no other message
-   * while it runs.
+   * The message's lease has expired twice, so the message may be crashing the processes that handle it. To protect
+   * other messages, the consumer processes no other message while this message runs.
    */
   | { readonly type: 'runs-alone'; readonly id: string }
   /** A `circuitBreaker` has opened after this failure: nothing is claimed for `halfOpenAfterMs`. */

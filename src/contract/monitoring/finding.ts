@@ -158,8 +158,9 @@ export type RemedyAction =
   /** Shows the dead letters, from where they can be requeued. `error` is the error message by which they are grouped. */
   | { readonly verb: 'dead'; readonly queue: string; readonly error?: string }
   /**
-   * Makes the messages that wait for a retry after this `error` ready now. `error` is the error message by which they
-   * are grouped, and `endedRetriesTotal` is the value from `stats()`.
+   * Retries failed messages now, instead of after their backoff. It applies to the messages whose last error belongs to
+   * the group named by `error`. `endedRetriesTotal` is the value of that counter in `stats()` when the remedy was
+   * suggested.
    */
   | { readonly verb: 'run-retries'; readonly queue: string; readonly error: string; readonly endedRetriesTotal: number }
   | { readonly verb: 'why-run'; readonly workflow: string; readonly id: string }
@@ -189,7 +190,8 @@ export type RemedyAction =
       readonly dueAt: number
     }
   /**
-   * Both verbs end the delays of a workflow's runs. `'resume-workflow'` also ends a pause, and `'wake-runs'` does not.
+   * Both actions wake the runs of a workflow that are waiting after an outage or a `RetryAfter`. `'resume-workflow'`
+   * also ends a pause of the workflow, and `'wake-runs'` does not.
    */
   | { readonly verb: 'resume-workflow' | 'wake-runs'; readonly workflow: string; readonly pausesTotal?: number }
 
@@ -222,8 +224,8 @@ export interface Advice {
 /** One problem of a workflow. */
 export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'holdsLetters' | 'partOf'> {
   /**
-   * A filter for `workflow.list` that selects the runs which `sentence` counts. Absent if the finding is about a single
-   * run, or about none.
+   * A filter for `workflow.list()` that selects the runs which this finding is about. Absent if the finding is about a
+   * single run, or about no particular run.
    */
   readonly runs?: RunChoice
   readonly code: /**
@@ -249,7 +251,10 @@ export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'h
     | 'failing'
     /** The workflow is paused. Severity: warning if runs wait for the pause to end, otherwise note. */
     | 'paused'
-    /** A run waits for a value that only a `send` or a `post` can give. Severity: note. */
+    /**
+     * A run waits for a value, and can continue only after `workflow.send()` or `workflow.post()` provides it.
+     * Severity: note.
+     */
     | 'waiting'
     /** Runs are queued behind a limit of the workflow. Severity: note. */
     | 'limited'

@@ -1,6 +1,6 @@
 /**
- * The filter with which a finding about a workflow identifies the affected runs, so that the dashboard and the CLI can
- * list them with `workflow.list`.
+ * Defines a filter that selects workflow runs. When the diagnosis reports a problem of a workflow, it includes such a
+ * filter for the affected runs. The dashboard and the CLI pass the filter to `workflow.list()` to show those runs.
  */
 
 /**

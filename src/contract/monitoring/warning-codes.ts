@@ -28,9 +28,9 @@ export type WarningCode =
    */
   | 'MILLRACE_CIRCUIT_OPENED'
   /**
-   * The clock of a process that uses etcd was set back. The delays and retries that it stored before now become due
-   * that much later. If the clock is now behind, correct it: otherwise other processes end its new delays and times to
-   * live that much too early.
+   * The clock of a process that uses etcd was set back. The delays and retries that the process stored before the jump
+   * become due later, by the length of the jump. If the clock is now behind, correct it. Otherwise other processes will
+   * end the delays and times to live that this process stores too early.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -50,7 +50,7 @@ export type WarningCode =
    */
   | 'MILLRACE_CREDIT'
   /**
-   * A message or a part has become a dead letter.
+   * A message has become a dead letter, or one item of a split message has failed permanently.
    *
    * Intended: pass `onFailure`. For a payload that does not decode, use `ignoreWarnings`.
    */
@@ -78,7 +78,7 @@ export type WarningCode =
   | 'MILLRACE_GAP'
   /**
    * Millrace has stopped waiting for a handler that did not return within `graceMs`, or has dropped already acked
-   * messages when a flow was cancelled.
+   * messages when a pipeline was cancelled.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -115,8 +115,8 @@ export type WarningCode =
    */
   | 'MILLRACE_OUTAGE'
   /**
-   * The payload that a handler receives differs from what its producer or its split has created, for example because a
-   * long number was rounded.
+   * The payload that a handler receives differs from what its producer, or the function that split its message, has
+   * created, for example because a long number was rounded.
    *
    * Intended: `ignoreWarnings`.
    */
@@ -177,8 +177,8 @@ export type WarningCode =
    */
   | 'MILLRACE_SCHEDULE_ENDED'
   /**
-   * This process has set a schedule and consumes its target, but no process runs `schedules.runWorker`, so the schedule
-   * does not fire.
+   * This process has set a schedule, and consumes the queue to which the schedule sends, but no process runs
+   * `schedules.runWorker`, so the schedule does not fire.
    *
    * Intended, as in a staging copy: `ignoreWarnings`.
    */

@@ -16,21 +16,23 @@ export interface Origin {
   readonly reason: string
   readonly attempts: number
   /**
-   * If the dead letter is a row that a split has set aside, the row's index. Such a row is not a whole message of
-   * `queue`.
+   * Present if the dead letter is not a whole message of `queue`, but one failed row of a split message, which the
+   * `setAside` option has moved. The value is the index of that row.
    */
   readonly part?: string
 }
 
 /**
- * The header that says in which form a moved dead letter's payload is stored. Its value is `TRANSFORMED`, `KEPT` or a
- * result of `storedAs`.
+ * When `deadLetter({ to })` moves a dead letter to another queue, this header says in which form the payload is stored
+ * there, so that a requeue knows whether it can restore the original. Its value is `TRANSFORMED`, `KEPT` or a result of
+ * `storedAs`.
  */
 export const MARK_HEADER = 'millrace-transformed'
 
 /**
- * The value of `MARK_HEADER` if the original payload cannot be restored. Either the stored payload is the output of a
- * schema that would change or reject it a second time, or the target queue's codec has changed it.
+ * The value of `MARK_HEADER` if the original payload of a moved dead letter cannot be restored. That happens in two
+ * cases. The stored payload is the output of the original queue's schema, and that schema would change or reject it if
+ * it were enqueued again. Or the codec of the dead-letter queue has changed the payload.
  */
 export const TRANSFORMED = 'true'
 
@@ -82,7 +84,8 @@ export interface Move {
 
 const MOVED = 'moved to queue '
 /**
- * A move to another store is recorded as an ack whose result begins with this prefix. All releases use the same prefix.
+ * When a dead letter is moved to a queue in another store, its original message is acked with a special result that
+ * records the move. That result begins with this prefix. All releases use the same prefix.
  */
 export const MOVED_RESULT = `\0${MOVED}"`
 

@@ -11,8 +11,9 @@ import type { WhenExpired } from '../settings/expiry.ts'
 /** Matches the reason of an attempt whose lease has expired. The first release wrote "lapsed" instead of "ended". */
 export const LOST_LEASE = /the lease (?:ended|lapsed) on attempt (\d+) of (\d+)/
 /**
- * This reason and the next replace a `LOST_LEASE` reason once the message is no longer suspected of crashing its
- * worker.
+ * When a lease expires, the store records a `LOST_LEASE` reason, and the message is suspected of crashing its worker.
+ * This reason and the next replace that stored reason once the suspicion is cleared: the job has saved new progress, or
+ * a later call has finished without a crash.
  */
 export const ADVANCED_SINCE = 'a lease ended, and the job has advanced since'
 export const SURVIVED_SINCE = 'a lease ended, and a worker has survived a call since'

@@ -2,8 +2,9 @@
  * Defines the one-byte marker that an ack stores when the handler returned a value, but `storeResult` was not set.
  * `queue.outcome()` can then explain why the result is missing.
  *
- * The byte is the encoding of a `resultError` with an empty text, so every release reads it as "no result". Many
- * handlers return a value by accident, so the fast ack paths of the stores must support the marker too.
+ * The byte is how an error about an unstorable result (`resultError`) with an empty text is encoded. So older releases
+ * also read it as "no result". Many handlers return a value by accident, so acks with the marker are common. A store's
+ * fast path for acks without a result must therefore support the marker too.
  */
 import type { SettleCommand } from '../driver/changes.ts'
 

@@ -22,8 +22,9 @@ const root = emptyResource()
 const rootOfDrivers = emptyResource()
 
 /**
- * Creates an `AsyncResource` with an empty context, by clearing its internal fields. A framework may load this module
- * inside a request, and no runtime has a public API that exits every `AsyncLocalStorage`.
+ * Creates an `AsyncResource` with an empty async context, by clearing its internal fields. A new resource is not
+ * enough, because it inherits the current context, and a framework may load this module while it handles a request. No
+ * runtime has a public API that exits every `AsyncLocalStorage`.
  */
 function emptyResource(): AsyncResource {
   const resource = outsideDenosContext(() => new AsyncResource('millrace.background'))

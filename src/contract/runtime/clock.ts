@@ -19,8 +19,9 @@ const { setImmediate, setTimeout: setRealTimeout } = timers
 /** The longest delay that a native timer supports. A longer delay is split into several timers. */
 const MAX_TIMER_MS = 2 ** 31 - 1
 /**
- * The longest delay for which `stop()` lets Node keep its empty timer list for reuse. Node keeps such a list until its
- * delay is over, so lists for longer delays could pile up.
+ * When a timer with at most this delay is stopped, `stop()` lets Node keep its internal list of timers for that delay,
+ * so that the next timer can reuse the list. Node keeps such an empty list until its delay is over. So for longer
+ * delays, the lists could pile up.
  */
 const SHORT_TIMER_MS = 5_000
 const VIRTUAL_POLL_SHARE = 1 / 20
@@ -36,9 +37,9 @@ export interface Timer {
 }
 
 /**
- * Labels a housekeeping timer that may repeat for ever, so that a marble test does not wait for it. `'poll'` polls or
- * samples, `'renewal'` renews leases, and `'store'` waits for the store. A `'store'` timer leads to work only while the
- * store has some.
+ * Labels a housekeeping timer that may repeat for ever, so that a test in virtual time does not wait for it. A `'poll'`
+ * timer polls or samples. A `'renewal'` timer renews leases. A `'store'` timer waits for the store, and leads to real
+ * work only if the store has work to hand out.
  */
 export type Upkeep = 'poll' | 'renewal' | 'store'
 
@@ -46,8 +47,8 @@ export interface TimerOptions {
   /** With `true`, the timer does not keep the process alive. Default `false`. */
   readonly unref?: boolean
   /**
-   * Marks a housekeeping timer, for which a marble test does not run past its last frame. By default, a timer is
-   * assumed to lead to real work.
+   * Marks a housekeeping timer, such as a poll. A test in virtual time does not keep its clock running just for such a
+   * timer. By default, a timer is assumed to lead to real work.
    */
   readonly upkeep?: Upkeep
 }
@@ -89,8 +90,8 @@ export function claimedAtOf({ leaseExpiresAt, leaseMs }: Claim): number {
  * `AbortSignal.timeout()` would exit before the signal aborts.
  */
 export function keepProcessAlive(): Timer {
-  // Do nothing in virtual time, which keeps the process alive by itself. A worker that a test leaves running must not
-  // keep the process alive afterwards.
+  // Do nothing in virtual time. The virtual clock keeps the process alive by itself while the test runs. A real
+  // interval would also keep the process alive after the test, if the test leaves a worker running.
   if (defaultScheduler()) return { stop: () => {} }
   const interval = setInterval(() => {}, MAX_TIMER_MS)
   return { stop: () => clearInterval(interval) }
@@ -209,8 +210,9 @@ export class Alarm {
   #firesAt = Number.POSITIVE_INFINITY
   #isResting = false
   /**
-   * The `setTimeout` function that created the timer. If a test installs or removes fake timers during `rest()`, the
-   * timer cannot be reused.
+   * The `setTimeout` function that created the native timer. `rest()` leaves that timer running for reuse. But if a
+   * test has since installed or removed fake timers, `setTimeout` is a different function, and the timer cannot be
+   * reused.
    */
   #setBy: unknown
 

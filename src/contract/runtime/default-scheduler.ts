@@ -1,5 +1,5 @@
 /**
- * Holds the scheduler that memory backends, broker sources and flows use if they are given none.
+ * Holds the scheduler that memory backends, broker sources and pipelines use if they are given none.
  * `testing/virtual-time.ts` sets it while a marble test runs, so that the code under test switches to virtual time, as
  * RxJS's own timers do.
  */

@@ -1,6 +1,6 @@
 /**
- * Reads the maximum heap size of this process. The memory backend uses it to limit how many outcomes it keeps, and
- * splits use it to detect a nearly full heap.
+ * Reads the maximum heap size of this process. The memory backend uses it to limit how many records of finished
+ * messages it keeps. The operators that split a message into many items use it to detect a nearly full heap.
  */
 
 /** Loads `node:v8` on first use, because importing it would add milliseconds to the start of every process. */

@@ -14,8 +14,9 @@
 export type WhenExpired = 'drop' | 'always-drop' | 'dead-letter'
 
 /**
- * Maps the option to its stored form. All releases store the default as `'drop'`, so an explicit `'drop'` needs a
- * different value. Earlier releases treat `'always-drop'` as the default.
+ * Converts the user's `whenExpired` option to the value that is stored. All releases store `'drop'` when the option is
+ * not set, although that default dead-letters some messages. An explicit `'drop'` drops every expired message, so it
+ * needs a different stored value: `'always-drop'`. Earlier releases treat that value like the default.
  */
 export function storedExpiryOf(option: 'drop' | 'dead-letter' | undefined): WhenExpired {
   return option === 'drop' ? 'always-drop' : (option ?? 'drop')

@@ -20,14 +20,18 @@ export function hasKeyQueues({ perKey, rate }: OrderSettings): boolean {
   return Boolean(perKey || rate?.perKey)
 }
 
-/** Whether the settings need the feature `keyAgeing`. */
+/**
+ * Whether the settings combine `ageing` with serving keys round-robin, which requires a backend with
+ * `features.keyAgeing`.
+ */
 export function hasKeyAgeing(settings: OrderSettings): boolean {
   return Boolean(settings.ageing) && hasKeyQueues(settings)
 }
 
 /**
- * Returns the advice for a queue that is too long to change a setting that reorders its messages. The option must first
- * be removed from the constructor, because while it is there, the workers reject too, and cannot drain the queue.
+ * Returns the advice for a user whose queue is too long to change a setting that reorders its messages, such as
+ * `ageing`. The advice is to drain the queue first. Before that, the user must remove the option from `new Queue()`.
+ * Otherwise the workers would reject with the same error, and could not drain the queue.
  */
 export function adviceToDrainFirst(setting: string): string {
   return (
@@ -54,7 +58,10 @@ export function limitsDeadLetters(retention: KeptSettings['retention']): boolean
   return (retention?.deadMs ?? retention?.maxDead ?? null) !== null
 }
 
-/** Whether the settings need the feature `storageLimits`. */
+/**
+ * Whether the settings limit the dead letters or the bytes of the history, which requires a backend with
+ * `features.storageLimits`.
+ */
 function hasStorageLimits({ retention, history }: KeptSettings): boolean {
   return limitsDeadLetters(retention) || Boolean(history?.maxBytes)
 }

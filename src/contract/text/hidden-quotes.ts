@@ -41,28 +41,31 @@ const BY_NAME = [...Object.keys(errors), 'SyntaxError'].filter(
 )
 
 /**
- * Matches from the point where a quote may begin to the end of the text. It allows digits or `#` after a class name,
- * because a bundler may append a number, which `groupOf` replaces with `#`.
+ * Matches the part of an error text that may quote a payload: from the name or the typical wording of such an error to
+ * the end of the text. Digits or `#` may follow a class name. A bundler may append a number to the name, and the
+ * function that groups similar errors (`groupOf`) replaces numbers with `#`.
  */
 const QUOTE = new RegExp(`(${Object.values(BY_WORDS).join('|')}|(?:${BY_NAME.join('|')})[\\d#]*): .*`, 's')
 
 /**
- * Fields whose nested property names are chosen by users. Inside them, a property named `id` or `key` gets no exemption
- * from hiding.
+ * Properties named `id` or `key` are normally shown unchanged. But inside these fields, users choose the property
+ * names. A nested `id` or `key` there may hold anything, so it is checked for quoted payloads like any other string.
  */
 const NAMED_BY_USERS = new Set(['undoReasons', 'headers'])
 
 /**
- * Whether the text contains the start of a quote. Code that shortens an error must keep such a text whole. Otherwise
- * the causes that follow it would no longer be hidden.
+ * Whether an error text contains a point from which it may quote a payload. Everything after that point is hidden,
+ * including the error's causes. So code that shortens an error must keep such a text whole: if it removed that point,
+ * the causes that follow would be shown.
  */
 export function beginsQuote(text: string): boolean {
   return QUOTE.test(text)
 }
 
 /**
- * Returns a deep copy of a string or a response object, in which each string is cut off where a quote may begin. Fields
- * named `id` and `key` are unchanged. The value must not contain an `Encoded`.
+ * Returns a deep copy of a string or a response object, in which each string is cut off at the point where it may begin
+ * to quote a payload. Fields named `id` and `key` are unchanged. The value must not contain already encoded bytes (an
+ * `Encoded` object).
  */
 export function withoutQuotes<T>(value: T): T {
   return copy(value, false) as T

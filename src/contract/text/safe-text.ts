@@ -56,7 +56,8 @@ export function withoutSecrets(value: string): string {
   const begin = at === -1 ? undefined : beginOfUser(value, at)
   const colon = begin === undefined ? -1 : value.indexOf(':', begin)
   const masked = colon !== -1 && colon < at ? value.slice(0, colon + 1) + MASK + value.slice(at) : value
-  // Leave a password that is already masked, so that masking twice does not remove the closing quote after it.
+  // Leave a password that is already masked. The pattern also matches a closing quote after the value, so masking the
+  // text a second time would otherwise remove that quote.
   return masked.replace(SECRET_PARAMETER, (all, name, secret) =>
     /^PASSWORD'?[.,:]?$/.test(secret) ? all : name + MASK,
   )

@@ -221,7 +221,8 @@ export const headers: Rule = (value, field) => {
 function inheritedTextOf(value: Record<string, unknown>, from = Object.getPrototypeOf(value)): string | undefined {
   if (from === null || from === Object.prototype) return undefined
   const isLost = (name: string) => !Object.hasOwn(value, name) && typeof value[name] === 'string'
-  // If the object has own properties, ignore class getters, which are assumed only to expose those properties.
+  // If the object has own properties, ignore the getters of its class. They are assumed only to expose those own
+  // properties, so a spread loses nothing.
   const names = Object.keys(value).length > 0 ? Object.keys(from) : Object.getOwnPropertyNames(from)
   return names.find(isLost) ?? inheritedTextOf(value, Object.getPrototypeOf(from))
 }

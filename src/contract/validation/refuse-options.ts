@@ -3,9 +3,9 @@
  * `get(id, { db })` would otherwise silently ignore its options. `Queue`, `Topic`, workflows and deliveries use these
  * checks.
  *
- * Such a method hides the extra parameter from its public signature, so that it can still be passed as a callback, as
- * in `ids.map(get)`. A callback receives extra arguments, so only a plain object counts as options, and `optionsIn`
- * filters out what the usual callers add.
+ * To see the unwanted argument, such a method has an extra parameter, which its public signature hides. The method can
+ * still be passed as a callback, as in `ids.map(get)`, and then receives extra arguments such as an index. So only a
+ * plain object counts as options, and `optionsIn` ignores the arguments that `map` and Node's stream helpers add.
  *
  * A method that promises never to throw, such as `delivery.log`, does not check.
  */

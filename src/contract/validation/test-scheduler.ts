@@ -1,6 +1,7 @@
 /**
- * Throws a helpful error when a flow runs inside RxJS's `TestScheduler.run()`. That scheduler is synchronous, so no
- * promise settles in it, and the flow would silently emit nothing. `engine/border/flow.ts` calls this check.
+ * Throws a helpful error when a Millrace pipeline runs inside RxJS's `TestScheduler.run()`. That scheduler is
+ * synchronous, so no promise settles in it, and the pipeline would silently emit nothing. `engine/border/flow.ts` calls
+ * this check.
  */
 import { asyncScheduler } from 'rxjs'
 import { PipelineError } from '../errors/errors.ts'

@@ -21,10 +21,10 @@ import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeE
 
 /** The finished messages of one queue. */
 export interface HistoryStore {
-  /** The number of the newest message, or 0 in an empty history. */
+  /** The sequence number of the newest message in the history, or 0 if the history is empty. */
   readonly lastNumber: number
   readonly oldest: Stamp | undefined
-  /** Stores a message under the next number. */
+  /** Appends a finished message to the history, and gives it the next sequence number. */
   add(message: Omit<StoredFinished, 'number'>): void
   /**
    * Iterates over the messages that match the filter, newest first. `from` is the number of the message to start at.

@@ -9,11 +9,11 @@ import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driv
 
 export interface KeyLimitStore {
   /**
-   * Returns the limits of a key. It is called at every change of a key queue, so it must be free of cost in a queue
-   * where no key has limits.
+   * Returns the limits that `setKeyLimits` has stored for a key. The method is called whenever the stored state of any
+   * key changes. So in a queue where no key has its own limits, it must cost next to nothing.
    */
   read(key: string): KeyLimits | undefined
-  /** `null` deletes the limits. */
+  /** Stores the limits of a key, or deletes them if the value is `null`. */
   write(key: string, limits: KeyLimits | null): void
   /**
    * Lists up to `limit` keys that sort after `after`, by their UTF-8 bytes. Absent if the driver implements the listing

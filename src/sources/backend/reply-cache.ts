@@ -1,6 +1,7 @@
 /**
- * Makes requests idempotent within one process. The engine retries a request that has timed out, although it may have
- * taken effect. `StoreDriver` runs such requests through this cache, so that a retry gets the original reply.
+ * Makes requests idempotent within one process. When a request such as an enqueue times out, the engine retries it,
+ * although the first try may have taken effect. `StoreDriver` runs such requests through this cache, so that a retry
+ * gets the original reply instead of running again.
  */
 
 import { type Caller, current } from '../../contract/driver/caller.ts'

@@ -1,10 +1,14 @@
 /**
- * Provides the time for the memory and etcd backends, whose stores have no clock of their own.
+ * Provides the current time for the memory and etcd backends, whose stores have no clock of their own.
  *
- * Both clocks are the monotonic clock, corrected by jumps of the wall clock. Both follow a forward jump, because that
- * is the only sign that the host has been suspended. The memory clock ignores a backward jump. The etcd clock follows
- * it, because it must agree with other processes again after a wrong clock is corrected. Both backends shift their
- * leases by each jump, so that a jump does not expire a live claim.
+ * Both use the monotonic clock, plus an offset that follows large jumps of the wall clock:
+ *
+ * - Both follow a forward jump. The monotonic clock stops while the host is suspended, so such a jump is the only sign
+ *   that time has passed.
+ * - Only the etcd clock follows a backward jump. After a wrong wall clock is corrected, this process must agree with
+ *   the other processes again.
+ *
+ * Both backends also shift their leases by each jump, so that a jump does not expire a live claim.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { CLOCK_ORIGIN, type Clock, REAL_CLOCK, waitAtMost } from '../../contract/runtime/clock.ts'

@@ -1,9 +1,11 @@
 /**
- * Periodically deletes expired outcomes, history entries and dead letters in all queues of a store. Each queue normally
- * cleans up during its own operations, so a queue that no process uses would keep that data forever.
+ * Periodically deletes expired data in all queues of a store: the outcomes and history of finished messages, and dead
+ * letters. Each queue normally cleans up during its own operations, so a queue that no process uses would keep that
+ * data forever.
  *
- * `BaseBackend` starts a round from a settlement, when one is due. The round visits the queues one call at a time. An
- * idle process settles nothing, and so sends no calls.
+ * There is no timer, so that an idle process sends nothing to the store. Instead, whenever this process acks or
+ * otherwise settles a message, `BaseBackend` checks whether a clean-up is due. The clean-up then visits the queues one
+ * after another, in the background.
  */
 import { inBackground } from '../../contract/runtime/background.ts'
 import { REAL_CLOCK } from '../../contract/runtime/clock.ts'

@@ -1,9 +1,9 @@
 /**
- * Revokes this process's etcd leases for a queue, and deletes its record of claims if that is empty. `Store.close`
- * calls it.
+ * Cleans up in etcd when this process closes a queue, for `Store.close`. It revokes the process's etcd leases, and
+ * deletes the etcd key that lists the process's claimed messages, if that list is empty.
  *
- * A lease that still has claims is left to expire, because a client of the HTTP server may still be processing those
- * messages.
+ * A lease that still keeps a claim alive is not revoked, but left to expire. This process may be Millrace's HTTP
+ * server, which claims for remote workers, and they may still be processing those messages.
  */
 import type { EtcdClient } from './client/client.ts'
 import type { Leases } from './leases.ts'

@@ -1,10 +1,14 @@
 /**
- * Watches one queue on etcd, and turns the events into hints that wake its consumers. `EtcdBackend` creates one
- * instance per open queue. The watch also keeps the queue's `Store` up to date. There are three kinds of events:
+ * Watches one queue on etcd, and wakes its consumers when something happens. The wake-up events are called *hints*.
+ * `EtcdBackend` creates one instance per open queue.
  *
- *   the head key changes       another transaction has committed: wake the consumers, and update the cache
- *   a lease marker is deleted  a process's lease has expired, so its claims must be taken back
- *   the wait list changes      another process has written, so it may be this process's turn
+ * The watch also keeps the queue's `Store` up to date. It reports three kinds of event:
+ *
+ * - The queue's *head* key, which every transaction rewrites, has changed. The consumers are woken, and the cache is
+ *   updated.
+ * - A key that marks a live lease was deleted. So a process's lease has expired, and its messages must return to the
+ *   queue.
+ * - The list of processes that wait to write has changed. So it may now be this process's turn.
  *
  * Events are lost while the watch is down, so the consumers read the queue again each time the watch starts.
  */

@@ -3,8 +3,10 @@
  * instance.
  *
  * A lease's expiry is tracked on the local monotonic clock, counted from when its last confirmed renewal was sent.
- * Claims share a lease, so a new claim only gets the lease's remaining time. To keep that close to the full length, a
- * lease that was not renewed recently (a *worn* lease) is renewed before the claim.
+ *
+ * Several claims share one lease, so a new claim only gets the lease's remaining time. That should be close to the
+ * `leaseMs` that the consumer asked for. So a lease that was not renewed recently (a *worn* lease) is renewed before it
+ * gets a new claim.
  */
 
 import type { LeaseState } from '../../contract/driver/driver.ts'

@@ -1,6 +1,7 @@
 /**
- * Builds the plan for one etcd transaction: runs as many pending operations as fit, against the cached state of the
- * queue. `Store` calls `planOperations`, and then sends the result.
+ * Prepares one etcd transaction. It runs as many pending queue operations as fit into a transaction, against cached
+ * etcd values, and records their reads and writes in a `Plan`. `Store` calls `planOperations`, and then sends that plan
+ * to etcd.
  */
 import type { Caller } from '../../contract/driver/caller.ts'
 import type { Operation } from '../backend/store-driver.ts'

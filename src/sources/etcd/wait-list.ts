@@ -2,19 +2,19 @@
  * A list in etcd through which competing processes take turns to write to one queue. `Store` waits for its turn before
  * each transaction.
  *
- * Every transaction compares the queue's head, so if several processes write at once, one commits and the others get a
- * conflict. The wait list prevents repeated conflicts:
+ * Every transaction checks and rewrites the same etcd key, the queue's *head*. So if several processes write at once,
+ * one commits and the others get a conflict. The wait list prevents repeated conflicts:
  *
- *   after a conflict  the process joins the list, if it has a watch
+ *   after a conflict  the process joins the list, if it has an etcd watch on the queue
  *   in the list       it sends its transaction once all processes ahead of it have written
  *   after a commit    it moves to the end of the list, or leaves if it is the only entry
  *
- * A process needs a watch to see when the others have written. A process without consumers has no watch, so it retries
- * immediately. If that fails too, or if conflicts are frequent, it starts a watch.
+ * Only a watch shows a process when the others have written. A process without consumers normally has no watch, so
+ * after a conflict it retries immediately. If that retry fails too, or if conflicts are frequent, it starts a watch.
  *
- * A process that has waited too long writes out of turn, and removes the first entry. That is safe, because correctness
- * only depends on the comparison of the head. A process that is far from etcd needs more time, so each entry states how
- * long to wait for it.
+ * A process that has waited too long writes out of turn, and removes the first entry, whose process has probably
+ * exited. That is safe, because correctness only depends on the comparison of the head. A process that is far from etcd
+ * needs more time, so each entry states how long to wait for it.
  */
 import type { Clock, Timer } from '../../contract/runtime/clock.ts'
 import type { Get, KeyValue, Op } from './client/client.ts'

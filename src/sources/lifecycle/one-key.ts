@@ -1,9 +1,9 @@
 /**
- * Bulk operations on all messages of one key: purging them, and ending their outage delays. `StoreDriver` calls them
- * once per page.
+ * Bulk operations on all messages that have one key: purging them, and making ready those that were delayed because a
+ * service was down. `StoreDriver` calls these functions once per page.
  *
- * They scan the whole queue page by page, because no store indexes delayed, claimed or dead messages by key. Such an
- * index would slow down every message for the sake of a rare request.
+ * They scan the whole queue page by page, because not every store can look up delayed, claimed or dead messages by key.
+ * Such an index would slow down every message for the sake of a rare request.
  */
 import type { ChangedPage, Page, PurgePage } from '../../contract/driver/driver.ts'
 import { promoteFollowUp } from './follow-ups.ts'

@@ -1,6 +1,7 @@
 /**
- * Stores the state of shared rate limits for the memory backend. Its driver's `book` method calls this class, which
- * applies the algorithm of `lifecycle/bookings.ts`. Each request also deletes a few expired records.
+ * Stores the state of each shared `rateLimit` for the memory backend. Workers reserve capacity through the driver's
+ * `book()`, which calls this class. It applies the algorithm of `lifecycle/bookings.ts`. Each request also deletes the
+ * state of a few limits that are no longer in use.
  */
 import type { BookReply, BookRequest } from '../../contract/driver/bookings.ts'
 import { type Booked, book, EXPIRED_PER_REQUEST, isRead } from '../lifecycle/bookings.ts'

@@ -1,6 +1,9 @@
 /**
- * Limits the outcomes of all in-memory queues together to about a third of the heap. `MemoryQueue` deletes its oldest
- * outcomes early while `isExceeded` is true. `Outcomes.make_room` is the equivalent on Redis.
+ * Limits the memory that *outcomes* use. An outcome is the record of how a message ended, with its result. The outcomes
+ * of all in-memory queues together may take about a third of the heap.
+ *
+ * While `isExceeded` is true, `MemoryQueue` deletes its oldest outcomes before their retention is over. The Lua
+ * function `Outcomes.make_room` is the equivalent on Redis.
  */
 import { UNSTORED_RESULT } from '../../contract/reserved/unstored-result.ts'
 import { maxHeapBytes } from '../../contract/runtime/heap.ts'

@@ -1,6 +1,8 @@
 /**
- * Implements the driver's `findHeads()`, which finds the workflow runs that are missing from their index, as one SQL
- * query. The shared implementation in `sources/lifecycle` would load every row that it searches into the process.
+ * Implements the driver's `findHeads()` as one SQL query. The method finds the workflow runs that are missing from the
+ * index of runs. A *head* is the message that holds a run's record, and is recognised by an id that equals its key.
+ *
+ * The shared implementation in `sources/lifecycle` would load every searched row into this process.
  */
 import type { FoundHeads, HeadSearch, StoredMessage } from '../../contract/driver/driver.ts'
 import { startOf } from '../lifecycle/listings.ts'

@@ -1,7 +1,9 @@
 /**
- * Implements the driver's `listOfKey()`, which lists the ready or delayed messages of one key. A plain SQL query finds
- * the ids, and a normal operation then reads the messages. It uses no function of the schema, so it also works in an
- * older schema without the index of delayed messages.
+ * Implements the driver's `listOfKey()`, which lists the ready or delayed messages that have a given key.
+ *
+ * It works in two steps: a plain SQL query finds the ids, and an ordinary queue operation then reads those messages.
+ * The query calls none of Millrace's SQL functions, so it also works in an older schema that lacks the index of delayed
+ * messages by key.
  */
 import type { KeyPage, Paged, StoredMessage } from '../../contract/driver/driver.ts'
 import { cutPage, startOf } from '../lifecycle/listings.ts'

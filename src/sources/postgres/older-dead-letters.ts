@@ -1,8 +1,9 @@
 /**
- * Implements the driver's `newestDeadLetters()` for the pages after the first, and for listings of one key. The
- * schema's functions can read only the first page.
+ * Lists dead letters on PostgreSQL, newest first, for the driver's `newestDeadLetters()`. Millrace's SQL functions can
+ * only read the first page of the unfiltered listing. This file handles the other cases: later pages, and listings that
+ * are filtered by message key.
  *
- * A plain SQL query finds the ids, so this listing needs no migration of the schema.
+ * A plain SQL query finds the ids, so the feature needs no new SQL function, and therefore no schema migration.
  */
 import type { DeadPage, Paged, StoredDeadLetter } from '../../contract/driver/driver.ts'
 import { cursorNumberOf } from '../lifecycle/history.ts'

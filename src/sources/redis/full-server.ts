@@ -1,9 +1,9 @@
 /**
- * Frees memory after Redis has rejected an enqueue as out of memory. It asks every queue to delete surplus outcomes and
- * its optional listing index. `Batcher` then retries the enqueue.
+ * Frees memory after Redis has rejected an enqueue as out of memory. `Batcher` then retries the enqueue.
  *
- * A queue normally trims its outcomes only during its own calls. Without this file, the outcomes of an idle queue could
- * block new messages for an hour.
+ * It asks every queue to delete what it can spare: surplus *outcomes* (the records of how messages ended), and an
+ * optional index that only speeds up listings. A queue normally deletes old outcomes only while it is in use. Without
+ * this file, the outcomes of an idle queue could keep the server full for an hour.
  */
 import { inBackground } from '../../contract/runtime/background.ts'
 import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'

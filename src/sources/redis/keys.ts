@@ -2,8 +2,8 @@
  * Builds the names of the Redis keys and channels of a queue, and defines the versions of the stored format.
  *
  * A key is `millrace:{queue}:` plus a suffix, such as `ready`. The part in braces is the hash tag: a cluster stores all
- * keys with the same tag in one hash slot, so one script call can use them all. The groups of a topic use the topic's
- * tag, as in `millrace:{@topic/news}/mail:`.
+ * keys with the same tag in one hash slot, so one call of a Lua script can use them all. The groups of a topic (its
+ * subscribed queues) use the topic's tag, as in `millrace:{@topic/news}/mail:`.
  */
 import { topicOf } from '../../contract/reserved/names.ts'
 

@@ -6,8 +6,8 @@
  * and each process adds the queues that it opens later. The set is only a cache: if the server loses it or denies
  * access to it, the next call scans again.
  *
- * The client writes the set, not the Lua script, because in a cluster the set can be in another hash slot than the
- * queue.
+ * The set is written with plain commands, and not by the Lua script that changes a queue. In a cluster, the set and the
+ * queue can be in different hash slots, and a script can only use one slot.
  */
 import { BackendError } from '../../contract/errors/errors.ts'
 import type { Argument, RedisClient } from './client.ts'

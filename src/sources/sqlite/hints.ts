@@ -1,14 +1,14 @@
 /**
- * Wakes waiting consumers when a queue changes, by sending them hints. `SqliteBackend` reports its own commits here
- * immediately. Commits of other processes are found by polling every {@link POLL_MS}, or sooner through
- * `file/log-watch.ts`.
+ * Wakes waiting consumers when a SQLite queue changes. The wake-up events are called *hints*. `SqliteBackend` reports
+ * its own commits here immediately. Commits of other processes are found by polling every {@link POLL_MS}, or sooner
+ * through `file/log-watch.ts`.
  *
  * SQLite has no notifications, but `data_version` changes with every commit of another connection
  * (https://sqlite.org/pragma.html#pragma_data_version). Reading it takes about a microsecond and no lock. When it has
  * changed, the counters in each queue's row are compared with their previous values.
  *
- * The poll also detects that the host was suspended or its clock was set forward. The consumers' timers do not count
- * that time, and would fire too late.
+ * The poll also detects that the host was suspended or its clock was set forward. Delayed messages may then be due, but
+ * the consumers' timers have missed that time and would fire too late, so the poll wakes the consumers.
  */
 import { performance } from 'node:perf_hooks'
 import { clearInterval, setInterval } from 'node:timers'

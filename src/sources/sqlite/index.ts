@@ -2,7 +2,7 @@
  * The public entry point of the SQLite backend, which keeps queues in a file that any number of processes on one host
  * can share.
  *
- *   backend.ts          the backend class, which connects the parts
+ *   backend.ts          the backend class, which ties the other files together
  *   group-commit.ts     runs the operations of one tick of the event loop in one transaction
  *   lock-wait.ts        waits for a locked file
  *   transaction.ts      the state of one transaction: its timestamp and its queues
@@ -13,7 +13,7 @@
  *   copying.ts          exports a queue for `millrace copy`
  *   path.ts             parses the path or URL of the database
  *   connection.ts       opens the file
- *   file/               detects deleted files and a second copy of SQLite, and limits the size of the log
+ *   file/               guards against deleted files, a second SQLite library, a full disk and a huge log
  *   database.ts         hides the differences between better-sqlite3 and `node:sqlite`
  */
 import type { Backend } from '../../contract/driver/driver.ts'

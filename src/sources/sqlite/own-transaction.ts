@@ -1,7 +1,7 @@
 /**
  * Runs enqueues, acks and cancels on the user's own SQLite connection, inside the user's transaction. This is how
- * `enqueueIn` and `ackIn` commit or roll back together with the application's data. `SqliteBackend` attaches the result
- * of `ownTransactionOf` to its drivers.
+ * `enqueueIn` and `ackIn` commit or roll back together with the application's data. Each SQLite driver offers these
+ * operations through its `ownTransaction` property.
  */
 import type { NewMessage, OwnTransaction, SettleCommand, SharedSettings } from '../../contract/driver/driver.ts'
 import { InvalidOptionError } from '../../contract/errors/errors.ts'

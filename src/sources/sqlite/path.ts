@@ -1,8 +1,9 @@
 /**
  * Parses and validates the first argument of `sqliteBackend`: a path, a URL or an open database.
  *
- * Older releases treated any string as a literal path. So a file that is literally named `sqlite:jobs.db` may hold
- * messages. If such a file exists, it is used instead of `jobs.db`, with a warning.
+ * The URL `sqlite:jobs.db` means the file `jobs.db`. But older releases treated any string as a literal path, and so
+ * created a file that is really named `sqlite:jobs.db`. If such a file exists, it may hold messages, so the backend
+ * keeps using it, with a warning.
  */
 import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'

@@ -2,8 +2,8 @@
  * The state of one SQLite transaction: its timestamp, and a `SqliteQueue` for each queue that it touches. It also
  * compensates for jumps of the host's clock.
  *
- * `GroupCommit` and `own-transaction.ts` create one per transaction. It is discarded after a rollback, so an operation
- * can run again on fresh state.
+ * `GroupCommit` and `own-transaction.ts` create one instance per transaction. The instance and its cached rows are
+ * discarded after a rollback, so an operation can run again on fresh state.
  */
 import { performance } from 'node:perf_hooks'
 import { CLOCK_TOLERANCE_MS } from '../backend/store-clock.ts'

@@ -2,7 +2,7 @@
  * A thin client for etcd's transactions, leases and watches, built on the package `etcd3`. The rest of the etcd backend
  * talks to the server through this class, which also applies the key prefix.
  *
- *   cluster.ts      chooses the cluster member and the deadline for each call
+ *   cluster.ts      chooses the cluster member (etcd server) and the deadline for each call
  *   member.ts       the connection to one member, with its authentication
  *   silence.ts      spaces out retries while no member responds
  *   options.ts      derives our gRPC options from the user's

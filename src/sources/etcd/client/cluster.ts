@@ -1,9 +1,9 @@
 /**
- * Handles failover between the members of an etcd cluster, and sets the deadline of each call. `EtcdClient` sends every
- * call through it.
+ * Handles failover between the members (servers) of an etcd cluster, and sets the deadline of each gRPC call.
+ * `EtcdClient` sends every call through it.
  *
- * All calls go to one member until it fails, and then to the next. So a dead member causes one timeout, whereas load
- * balancing would cause one every few calls.
+ * All calls go to one member until it fails, and then to the next member. So a dead member causes only one timeout.
+ * With load balancing, it would cause a timeout every few calls.
  */
 import type { Etcd3, IOptions } from 'etcd3'
 import type { Clock } from '../../../contract/runtime/clock.ts'

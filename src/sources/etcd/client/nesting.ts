@@ -2,7 +2,8 @@
  * Works around etcd's limit of 128 operations per transaction, by grouping gets, puts and deletes into nested
  * transactions. `EtcdClient.txn` nests each request, and flattens the response.
  *
- * etcd applies the limit to the sum of the widest branch at each level of nesting.
+ * Nesting helps because etcd does not count all nested operations. It only adds up the largest transaction at each
+ * level. For example, 60 nested transactions of 68 operations each count as 128.
  */
 import type { IRequestOp, IResponseOp } from 'etcd3'
 

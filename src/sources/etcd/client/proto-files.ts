@@ -2,8 +2,8 @@
  * Lets the package `etcd3` load inside a bundle, where its `.proto` files are missing. `target.ts` wraps the loading of
  * the package in `withProtoFiles`.
  *
- * etcd3 reads three such files while it loads, and has no option to supply them. A bundle contains none of them, and a
- * file tracer finds only the first.
+ * etcd3 reads three such files while it loads, and has no option to supply them. A bundler includes none of them, and a
+ * tool that traces a deployment's files finds only the first. So this file serves embedded copies.
  */
 import fs from 'node:fs'
 import { PROTO_TEXTS } from './proto-texts.ts'

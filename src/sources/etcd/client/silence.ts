@@ -1,9 +1,10 @@
 /**
- * Spaces out retries while etcd is not responding, so that a program whose callers have given up can exit. `Cluster`
- * reports every call here, and `Store` and `Leases` check `holdsRepeats` before they retry.
+ * Pauses all retries for a moment, again and again, while etcd is not responding. This lets a program exit once it has
+ * stopped waiting for etcd. `Cluster` reports every call here, and `Store` and `Leases` check `holdsRepeats` before
+ * they retry.
  *
- * A call in flight keeps the process alive, and `etcd3` does so for another second after a failed connection. Without a
- * shared gap, the retries of several queues and leases would overlap, and keep the process alive until etcd is back.
+ * Node cannot exit while a call is in flight, nor for another second after `etcd3` has failed to connect. If each queue
+ * and each lease retried on its own schedule, the retries would overlap, and keep the process alive until etcd is back.
  */
 import type { Clock } from '../../../contract/runtime/clock.ts'
 import { isLasting } from './errors.ts'

@@ -1,6 +1,6 @@
 /**
- * Reads the size and the quota of etcd's database, for `backend.space()`. It scrapes the `/metrics` page of each
- * member, because before etcd 3.6 no gRPC call reports the quota.
+ * Reads the size and the quota of etcd's database, for `backend.space()`. It scrapes the `/metrics` page of each etcd
+ * server, because before etcd 3.6 no gRPC call reports the quota.
  */
 import { get as getPlain, type IncomingMessage } from 'node:http'
 import { get as getSecure } from 'node:https'

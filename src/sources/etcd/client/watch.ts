@@ -1,6 +1,9 @@
 /**
- * Keeps one etcd watch running on the member that currently receives the calls. `EtcdClient.watch` creates it. When the
- * calls fail over to another member, the watch follows, because a frozen member would never close the stream.
+ * Keeps one etcd watch running, on the same cluster member (server) that receives this client's other calls.
+ * `EtcdClient.watch` creates it.
+ *
+ * When those calls fail over to another member, the watch moves there too. It cannot wait for its own stream to fail,
+ * because a frozen member would never close the stream.
  *
  * The watches of the package `etcd3` are not used, because they wait up to 30 s to reconnect after an outage.
  */

@@ -2,11 +2,13 @@
  * Reads and writes the claims of one queue on etcd, and finds expired claims. `EtcdQueue` uses one instance per planned
  * transaction.
  *
- * Each process (a *holder*) stores all its claims in one record, and keeps them alive with etcd leases. The record must
- * survive a crash, so it is not attached to a lease. Instead, each lease has a *marker*: a key that etcd deletes when
- * the lease expires. A claim whose marker is gone has expired, and any process may return its message to the queue.
+ * Each process (a *holder*) stores all its claims in one etcd value, its *record*, and keeps them alive with etcd
+ * leases. The record is not attached to a lease, because after a crash other processes need it to find the claimed
+ * messages. Instead, each lease has a *marker*: a key that etcd deletes when the lease expires. A claim whose marker is
+ * gone has expired, and any process may return its message to the queue.
  *
- * A claim's token is `holder.fence.secret`. Claims stored by version 0.2.0 have no secret.
+ * A claim's token is `holder.fence.secret`, where the fence is a number that increases with each claim. Claims stored
+ * by version 0.2.0 have no secret.
  */
 import { jumpedMs } from '../../backend/store-clock.ts'
 import type { ClaimRecord, Message } from '../../lifecycle/message.ts'

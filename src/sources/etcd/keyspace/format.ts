@@ -1,6 +1,10 @@
 /**
- * Detects a queue that an older release has stored in format 1, and applies the migrations (*additions*) of the current
- * format. `EtcdQueue` does both when a queue is opened. `docs/formats.md` describes what a migration may change.
+ * Handles the versions of a queue's stored format on etcd. `EtcdQueue` calls it when a queue is opened, for two
+ * purposes:
+ *
+ * - to detect a queue that an older release has stored in format 1;
+ * - to apply *additions*: small migrations that do not change the format's version number. `docs/formats.md` describes
+ *   what they may change.
  */
 import type { Counters } from '../../lifecycle/counters.ts'
 import type { Plan } from '../plan.ts'

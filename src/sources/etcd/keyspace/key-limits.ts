@@ -1,10 +1,11 @@
 /**
- * Stores the limits of individual message keys on etcd, as `EtcdQueue`'s implementation of `KeyLimitStore`. Each
- * message key with its own limits has one record:
+ * Stores the concurrency and rate limits of individual message keys on etcd, as `EtcdQueue`'s implementation of
+ * `KeyLimitStore`. Each message key with its own limits has one record:
  *
  *   l/<key in hex>  the key and its limits
  *
- * The queue's head counts these records, so a queue without any never has to read one.
+ * The number of these records is stored with the queue's counters. So a queue without key limits never has to look for
+ * them.
  */
 import type { KeyLimits, KeyLimitsEntry } from '../../../contract/driver/driver.ts'
 import type { Counters } from '../../lifecycle/counters.ts'

@@ -2,11 +2,11 @@
  * Stores the state of each message key on etcd, and an index of its ready messages. `key-queues.ts` and `EtcdQueue` use
  * it in queues that schedule their keys round-robin.
  *
- *   k/<digest>             the key's `KeyQueue`, and the position of its first ready message
- *   q/<digest>/<position>  one row for each ready message of the key
+ *   k/<digest>             the key's scheduling state (`KeyQueue`), and the sort position of its first ready message
+ *   q/<digest>/<position>  one entry for each ready message of the key, in claim order
  *
- * The digest is a hash of the message key. It has a fixed length and no slash, so the rows of two keys never
- * interleave.
+ * The digest is a hash of the message key. It has a fixed length and no slash, so the entries of two message keys never
+ * interleave in etcd's sort order.
  */
 import { bookKeyOf } from '../../../contract/driver/bookings.ts'
 import { type KeyQueue, NO_KEY, newKeyQueue, oldestAmong } from '../../lifecycle/key-queues.ts'

@@ -1,9 +1,9 @@
 /**
  * Stores the progress that handlers report for their claimed messages on etcd. `Claims` uses it.
  *
- * A short progress value is stored inline, in the process's record of claims. Every transaction of the process rewrites
- * that record, so a longer value gets its own key. That key is attached to the claim's lease, because older releases
- * settle claims without deleting it.
+ * A short progress value is stored inside the etcd value that lists all claims of the process. Every transaction of the
+ * process rewrites that list, so a longer value gets its own etcd key. Older releases do not delete that key when they
+ * end a claim. So it is attached to the claim's lease, and etcd deletes it when the lease expires.
  */
 import { createHash } from 'node:crypto'
 import type { Plan } from '../plan.ts'

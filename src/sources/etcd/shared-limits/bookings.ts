@@ -1,7 +1,9 @@
 /**
- * Stores one shared rate limit on etcd, for `EtcdDriver.book`. Each key of the limit is one record, which is updated by
- * compare-and-swap. `lifecycle/bookings.ts` has the algorithm, and `clocks.ts` converts between the clocks of the
- * processes.
+ * Stores the state of one `rateLimit` that several processes share, for `EtcdDriver.book`, with which workers reserve
+ * capacity. A limit can be split by key, such as by tenant. Each of those keys has one etcd value, which is updated by
+ * compare-and-swap.
+ *
+ * `lifecycle/bookings.ts` has the algorithm, and `clocks.ts` converts timestamps between the clocks of the processes.
  */
 import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'

@@ -1,14 +1,18 @@
 /**
  * Converts the timestamps of a shared rate limit between the clocks of different processes, because etcd has no clock
- * that they could share. `EtcdBookings` converts each record before it applies the algorithm.
+ * that they could share. `EtcdBookings` converts the stored state before it applies the rate limit's algorithm.
  *
- * Suppose that our clock is 5 s ahead of another process's. We would mistake its new permits for old ones, and exceed
- * the limit. So each permit and cooldown is stored in the clock of the process that created it, and the record includes
- * a reading of that clock. By the time we read the record, that clock is at least that far. With this lower bound, a
- * permit may count for too long, but never too briefly. Each newer record tightens the bound.
+ * The state lists *permits*: reservations of capacity, each of which counts against the limit until a certain time.
+ * Suppose that our clock is 5 s ahead of another process's. We would mistake its new permits for expired ones, and
+ * exceed the limit.
  *
- * Turns (the start times that spread the calls evenly) do not enforce the limit, and all processes advance the same
- * timestamp for them. So they simply use the fastest clock.
+ * So each permit and cooldown is stored in the clock of the process that created it, and the state includes a reading
+ * of that clock. When we load the state, that clock must show at least the stored reading. We assume the earliest time
+ * that it could show. A permit may therefore count for too long, but never too briefly. Each newer reading improves the
+ * estimate.
+ *
+ * The state also has the next start time, which only spreads the calls evenly, and does not enforce the limit. All
+ * processes advance that one timestamp, so it simply uses the clock that is furthest ahead.
  */
 import { randomBytes } from 'node:crypto'
 import type { Permit } from '../../../contract/driver/bookings.ts'

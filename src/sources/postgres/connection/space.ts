@@ -1,6 +1,7 @@
 /**
- * Computes the database's free space for `PostgresBackend.readSpace()`, which the diagnosis uses. No query can see the
- * free space on the server's disk, so the operator must state the limit in the setting `millrace.max_size`.
+ * Computes the database's free space for `PostgresBackend.readSpace()`, which `queue.diagnose()` uses. No query can see
+ * the free space on the server's disk, so the operator must state the limit in the PostgreSQL setting
+ * `millrace.max_size`.
  */
 import type { StoreSpace } from '../../../contract/driver/space.ts'
 import type { Database } from './database.ts'

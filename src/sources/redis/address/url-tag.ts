@@ -1,10 +1,12 @@
 /**
- * Detects queues that an older release stored under untagged keys, because it ignored `?hashTag=` in the URL.
- * `redisBackend()` uses this subclass when the tag comes only from the URL, and the target is not a cluster.
+ * Protects users whose Redis URL has `?hashTag=`. An older release ignored that parameter, and stored the queues under
+ * Redis keys without the tag. This release uses tagged keys, so it would not see those messages.
  *
- * Opening such a queue throws, because its messages would otherwise be left behind unnoticed. Silently using the
- * untagged keys would be unsafe too: they may belong to another application, from which the tag is meant to separate
- * this one.
+ * This subclass of the backend throws when such a queue is opened, so that its messages are not left behind unnoticed.
+ * It cannot simply use the untagged keys, because they may belong to another application: keeping applications apart is
+ * the purpose of the tag.
+ *
+ * `redisBackend()` uses the subclass if the tag comes only from the URL, and the target is not a cluster.
  */
 import { BackendError } from '../../../contract/errors/errors.ts'
 import { describeName } from '../../../contract/text/safe-text.ts'

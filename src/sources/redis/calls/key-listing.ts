@@ -1,10 +1,11 @@
 /**
- * Encodes and decodes the operations that list waiting or claimed messages, either of one key or of a whole queue, for
- * `RedisDriver`. `lua/store/key-listing.lua` is the server's side of `listOfKey`.
+ * Encodes the requests and decodes the replies with which `RedisDriver` lists messages: those of a whole queue
+ * (`list`), and those with one message key (`listOfKey`). `lua/store/key-listing.lua` is the server's side of
+ * `listOfKey`.
  *
- * The delayed messages of one key are listed from an optional index. Without the index, the engine searches the pages
- * of `list` instead, which have a different order. The index may appear or disappear between two pages, so two rules
- * apply:
+ * The delayed messages of one key come from an optional index. If the index is missing, the engine falls back to a
+ * *search*: it pages through the whole queue with `list`, and filters by key. The two methods return messages in
+ * different orders, and the index may appear or disappear between two pages. So two rules apply:
  *
  * - A listing that began as a search continues as a search.
  * - A listing that loses its index continues as a search, and skips the messages that it has already returned.

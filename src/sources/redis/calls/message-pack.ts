@@ -1,6 +1,7 @@
 /**
- * A minimal MessagePack decoder for the values that the Lua script writes with `cmsgpack`. The client uses it to read
- * the optional fields of message records and the outages of keys.
+ * A minimal MessagePack decoder for the values that the backend's Lua script writes with `cmsgpack`. Those values are
+ * the optional fields of a stored message, such as its errors, and the record that says a message key's service is
+ * down.
  */
 
 export function unpack<T>(bytes: Buffer): T {

@@ -1,6 +1,6 @@
 /**
- * The constants that the TypeScript client and the Lua script must agree on. `lua/constants.ts` passes them to the
- * script.
+ * The constants on which the Redis backend's TypeScript code and its Lua script must agree. `lua/constants.ts` makes
+ * them available in Lua.
  */
 
 /** The most messages that one operation moves, and the most items that Lua passes to one Redis command. */

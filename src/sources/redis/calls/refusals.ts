@@ -1,7 +1,9 @@
 /**
- * Converts the script's refusals to Millrace errors, for `batcher.ts` and `driver.ts`. A refusal is a normal reply that
- * reports a failure, such as a full queue. The script avoids Lua errors, because Redis would not undo its earlier
- * writes.
+ * Converts the *refusals* of the backend's Lua script to Millrace errors, for `batcher.ts` and `driver.ts`. A refusal
+ * is a normal reply that reports a failure, such as a full queue.
+ *
+ * The Lua code returns refusals instead of raising errors. An error would abort the script halfway, and Redis does not
+ * undo the writes that a script has already made.
  */
 
 import {

@@ -1,5 +1,6 @@
 /**
- * Encodes and decodes the operations that list, count or end the messages that wait for a retry, for `RedisDriver`.
+ * Encodes the requests and decodes the replies for `queue.retries` on Redis: listing and counting the messages that
+ * wait for a retry, and making them ready or dead-lettering them in bulk. `RedisDriver` uses it, and
  * `lua/lifecycle/retries.lua` is the server's side.
  */
 import type {

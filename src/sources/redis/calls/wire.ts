@@ -1,6 +1,9 @@
 /**
- * Type-checked accessors for the parts of a script reply, used by all decoders in this folder. Strings arrive as
- * buffers. Each function throws if a part has an unexpected type, which makes the engine retry the request.
+ * Type-checked accessors for the values in a reply of the backend's Lua script. All decoders in this folder use them.
+ * Strings arrive as buffers.
+ *
+ * Each function throws if a value has an unexpected type. `batcher.ts` converts that to a `BackendUnavailableError`, so
+ * the engine retries the request.
  */
 
 export type Reply = number | Buffer | null | readonly Reply[]

@@ -1,8 +1,9 @@
 /**
- * The ioredis options that override the caller's options in every client that `target.ts` creates.
+ * The ioredis options that the backend enforces on every client that it creates, whatever options the user has passed.
+ * `target.ts` applies them.
  *
- * The caller decides where the server is and how to log in. The overrides ensure that no other option changes the
- * format of replies, resends a command, or leaves a timer running.
+ * The user's options still decide where the server is and how to log in. The overrides ensure that no other option
+ * changes the format of replies, resends a command, or leaves a timer running.
  */
 
 /** The timeouts of one attempt to connect. `Connection` raises them after a timeout, for slow networks. */

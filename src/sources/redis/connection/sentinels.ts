@@ -1,14 +1,14 @@
 /**
- * Subscribes to the events of the Redis sentinels, so that `Connection` sends no request to a master that they are
- * replacing.
+ * Subscribes to the events of the Redis sentinels, so that `Connection` sends no request to a master during a failover.
  *
  *     steady ──a sentinel leads a failover──▶ failing over ──it promotes a replica, or gives up──▶ steady
  *
- * After `SENTINEL FAILOVER`, the old master accepts writes for about ten seconds, and all of them are lost. The usual
- * event, `+switch-master`, arrives about a second after the replica has stopped replicating. Only `+elected-leader`
- * arrives early enough, so requests pause from that event on.
+ * After `SENTINEL FAILOVER`, the old master accepts writes for about ten seconds, and all of them are lost. The event
+ * that clients usually wait for, `+switch-master`, is too late: it arrives about a second after the replica has stopped
+ * replicating. Only `+elected-leader` arrives early enough, so requests pause from that event on.
  *
- * A lost sentinel is reconnected by the next request, not by a timer, so that an idle process can exit.
+ * If the connection to a sentinel is lost, the next request reconnects it. There is no timer for that, so that an idle
+ * process can exit.
  */
 import type { RedisOptions, SentinelAddress } from 'ioredis'
 import { Subject } from 'rxjs'

@@ -3,10 +3,11 @@
  * can fail without closing the socket, and a command would then wait for ever. In a cluster, each node is watched
  * separately, so that a frozen node does not affect the others.
  *
- * The watchdog counts its periodic checks instead of reading the clock, so time in which this process blocked its event
- * loop does not count as silence.
+ * The silence is measured by counting the ticks of a timer, not by reading the clock. So if this process blocks its own
+ * event loop, that time is not blamed on the server.
  *
- * Its timer keeps the process alive while a reply is pending. The sockets do not.
+ * The backend's command sockets are `unref`ed, so it is this timer that keeps the process alive while a reply is
+ * pending.
  */
 import { Alarm, type Clock } from '../../../contract/runtime/clock.ts'
 import type { Argument, RedisClient } from '../client.ts'

@@ -1,6 +1,6 @@
 /**
  * Reads from `INFO` how much memory the server has left, whether it persists its data, and whether it evicts keys.
- * `RedisBackend.readSpace()` passes this on to the diagnosis.
+ * `RedisBackend.readSpace()` returns the result, which `queue.diagnose()` uses.
  */
 import type { StoreSpace } from '../../../contract/driver/space.ts'
 import type { RedisClient } from '../client.ts'

@@ -2,7 +2,7 @@
  * Creates the backend's own ioredis clients from the URL, the options or the client that was passed to
  * `redisBackend()`. `Connection` asks for a new client each time it connects.
  *
- * The caller's options are read again each time, so a password that the caller has changed applies to the next
+ * The user's options are read again for each client, so a password that the user has changed applies to the next
  * connection.
  */
 import type { ClusterNode, RedisOptions } from 'ioredis'

@@ -1,14 +1,14 @@
 /**
- * Links the Lua files into one script, for `../source.ts`. It parses the files, so it replaces only identifiers, and
- * never text inside a string.
+ * Joins the Lua files into the one script that the Redis backend runs, for `../source.ts`. It inlines constants, and
+ * resolves calls between the files. It parses the Lua, so it replaces only identifiers, and never text inside a string.
  *
- * It throws for a misspelt constant, variable or module function, and for a Redis command that the documented ACL does
- * not allow. Redis would only raise such an error in the middle of an operation, without undoing earlier writes. For
- * the same reason, it formats each integer argument of a command: see `integer-arguments.ts`.
+ * It also catches mistakes early. Redis would only report them in the middle of an operation, without undoing the
+ * earlier writes. So it throws for a misspelt constant, variable or function, and for a Redis command that the
+ * documented ACL does not allow. It also formats each integer argument of a command: see `integer-arguments.ts`.
  *
- * A module is a file whose functions are called through its name: `upkeep.lua` defines `Upkeep.sweep`. Modules are
- * loaded lazily, because Lua creates every function again in each script call, which costs as much as a small Redis
- * command.
+ * A *module* is a Lua file whose functions are called through its name: `upkeep.lua` defines `Upkeep.sweep`. Each
+ * script call has to create its functions anew, which costs as much as a small Redis command. So a module is loaded
+ * only when a call uses it.
  */
 import { basename } from 'node:path'
 import luaparse, { type CallExpression, type Identifier, type Node } from 'luaparse'

@@ -1,8 +1,9 @@
 /**
  * Helpers that inspect the open file descriptors of this process, across all threads, and their locks. The other files
- * of this folder use them to detect deleted files and a second copy of SQLite.
+ * of this folder use them to detect that a database file was deleted, or that another SQLite library in this process
+ * has it open.
  *
- * No descriptors are found on Windows, or if `--permission` denies access to `/dev/fd`.
+ * The helpers find no descriptors on Windows, or if Node's `--permission` flag denies access to `/dev/fd`.
  */
 import { closeSync, fstatSync, lstatSync, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs'
 

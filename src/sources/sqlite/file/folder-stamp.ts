@@ -1,6 +1,7 @@
 /**
- * A shortcut for `OpenFiles`, which checks before each commit that the three database files still exist. During rapid
- * commits, one `stat` of the folder replaces three of the files.
+ * Speeds up the check in `OpenFiles`, which verifies before each commit that the database, its `-wal` file and its
+ * `-shm` file still exist. During rapid commits, one `stat` call on their folder replaces the three `stat` calls on the
+ * files.
  *
  * That works because deleting, renaming or replacing a file changes the folder's timestamp, while writing to a file
  * does not.

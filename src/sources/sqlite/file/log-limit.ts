@@ -1,9 +1,9 @@
 /**
  * Limits the size of SQLite's write-ahead log. `Connection.begin` checks the limit before each transaction.
  *
- * SQLite only resets the log if no commit happens during a checkpoint. With several busy processes, that is never the
- * case. So once the log exceeds {@link MAX_LOG_BYTES}, every process pauses its writes until one of them has truncated
- * it.
+ * SQLite only resets the log after a checkpoint during which no commit has happened. With several busy processes, some
+ * commit always happens, and the log would grow without limit. So once the log exceeds {@link MAX_LOG_BYTES}, every
+ * process pauses its writes until one of them has truncated it.
  */
 import { performance } from 'node:perf_hooks'
 import type { Statements } from '../database.ts'

@@ -3,11 +3,12 @@
  * which would lose commits. `Connection` runs this check before it opens the file. `second-copy.ts` detects the same
  * problem, but possibly only after the first write.
  *
- * A descriptor does not show which package opened it. So if the application has loaded `node:sqlite` and not
- * better-sqlite3, any open descriptor of the file counts as a conflict, unless a Millrace backend is using the file.
+ * The check looks for an open file descriptor of the database, but a descriptor does not show which package opened it.
+ * So it counts as a conflict only if the application has loaded `node:sqlite` and not better-sqlite3, and no other
+ * Millrace backend is using the file.
  *
- * A backend announces itself to all threads by keeping a descriptor of the file's folder open. It cannot use the file
- * itself, because closing that descriptor would release SQLite's locks.
+ * To show all threads that it is using the file, a backend keeps a descriptor of the file's folder open. A descriptor
+ * of the file itself would be unsafe, because closing it would release SQLite's locks.
  */
 import { closeSync, openSync, realpathSync } from 'node:fs'
 import { dirname } from 'node:path'

@@ -1,6 +1,7 @@
 /**
- * Stores the state of shared rate limits in SQLite, with one row for each key of a limit. `SqliteDriver.book` calls
- * `bookIn`, which applies the algorithm of `lifecycle/bookings.ts` to that row.
+ * Stores the state of each `rateLimit` that several workers share, with one SQLite row for each key of a limit. When a
+ * worker reserves capacity, `SqliteDriver.book` calls `bookIn`, which applies the algorithm of `lifecycle/bookings.ts`
+ * to that row.
  */
 import type { BookReply, BookRequest } from '../../../contract/driver/bookings.ts'
 import { book, EXPIRED_PER_REQUEST, isRead } from '../../lifecycle/bookings.ts'

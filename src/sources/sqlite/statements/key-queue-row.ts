@@ -1,6 +1,6 @@
 /**
- * Converts between a `KeyQueue` (the scheduling state of one key) and its row in `millrace_lines`, and writes that row.
- * `SqliteKeyQueues` uses these functions.
+ * Converts between a `KeyQueue` (the round-robin state of one message key) and its row in the table `millrace_lines`,
+ * and writes that row. `SqliteKeyQueues` uses these functions.
  */
 import type { KeyQueue } from '../../lifecycle/key-queues.ts'
 import { NEVER } from '../../lifecycle/message.ts'

@@ -1,7 +1,7 @@
 -- Keeps messages that have the same `runAt` in the order in which they were enqueued. Both enqueue paths call it.
 --
--- Such messages have the same score in `:delayed`, so their arrival times decide the order. Each gets an arrival time
--- just after that of the previous one, which one command can find.
+-- Such messages have the same score in the sorted set `:delayed`, so their arrival times decide the order. So each new
+-- message gets an arrival time just after the previous message with that score. One Redis command finds that message.
 
 local function last_arrival_at(queue, readyAt)
   local last = call('ZRANGE', queue[DELAYED_KEY], readyAt, readyAt, 'BYSCORE', 'REV', 'LIMIT', '0', '1')[1]

@@ -1,7 +1,7 @@
 -- The `take_back` operation: enqueues dead letters into this queue again, as new messages.
 -- `sources/lifecycle/returning.ts` explains the rules.
 --
--- Each local function returns the result for one dead letter, or nil and a refusal.
+-- Each local function returns the result for one dead letter, or nil and a refusal (a reply that reports a failure).
 
 local function store(queue, message)
   local statuses, refusal = Enqueueing.enqueue(queue, { batch = { message }, dropsNone = true })

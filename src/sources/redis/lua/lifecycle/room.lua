@@ -1,9 +1,9 @@
 -- Enforces `perKey.maxLength`, the limit on the messages of one key, for `enqueueing.lua`, which enforces the
 -- queue-wide limits. `sources/lifecycle/room.ts` explains the rules.
 --
--- A key queue does not count delayed messages that were never delivered. The sorted set `:untried` holds those, by key
--- and arrival. An earlier release leaves stale entries there, so a key that seems full first checks its entries against
--- `:delayed`.
+-- A key's own counters omit the delayed messages that were never delivered. The sorted set `:untried` holds those, by
+-- key and arrival. An earlier release leaves stale entries there, so a key that seems full first checks its entries
+-- against `:delayed`.
 
 local function untried_key(queue) return QueueStore.key_for(queue, 'untried') end
 

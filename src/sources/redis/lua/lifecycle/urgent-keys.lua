@@ -1,5 +1,6 @@
 -- In a queue with `ageing`, lets a key with a new urgent message join the current round-robin round instead of waiting
--- for the next. `Gate.save` runs it at the end of a call. `sources/lifecycle/urgent-keys.ts` explains the rule.
+-- for the next. `Gate.save` applies this rule at the end of a script call. `sources/lifecycle/urgent-keys.ts` explains
+-- the rule.
 
 -- Records that a message has become ready in a key queue, so that `admit_urgent_keys` considers it at the end of the
 -- call.

@@ -1,5 +1,6 @@
 -- Implements `ClaimRequest.skipKeys`, with which a consumer excludes some keys from a claim, for
--- `lifecycle/claiming.lua`. The skipped key queues stay in `:open`, so they keep their round-robin position.
+-- `lifecycle/claiming.lua`. The skipped keys stay in `:open`, the sorted set of keys with a claimable message, so they
+-- keep their round-robin position.
 
 -- Creates the state for one claim. Its `next_round` replaces the function in `turns.lua`, and sets `isBlocking` if only
 -- skipped keys have claimable messages.

@@ -10,8 +10,8 @@ import type { Database } from './connection/database.ts'
 import { fromText, toText } from './working-set/rows.ts'
 
 /**
- * For each state, the columns that order its messages (as in `positionIn`), and a condition that lets the query use a
- * partial index.
+ * For each message state, the columns by which its messages are sorted (the same order as `positionIn` in
+ * `lifecycle/order.ts`), and a condition that lets the query use a partial index.
  */
 export const LISTS = {
   ready: { columns: ['rank', 'place', 'arrival'], condition: 'true' },

@@ -25,12 +25,15 @@ interface FoundRetry extends SeenRetry {
   readonly arrival: number
 }
 
-/** The column that orders the retries of each state, as in `positionOfRetry`. */
+/**
+ * For each state, the column by which its retries are sorted. The order matches `positionOfRetry` in
+ * `lifecycle/order.ts`.
+ */
 const DUE_AT = { delayed: 'due_at', ready: 'arrived_at' }
 
 /**
- * The table and the condition that select the retries of the queue `$1` in one state. The bound `delayed_due_from`
- * skips the dead index entries before it.
+ * Builds the `FROM` target and the condition that select the retries in one state, for the queue `$1`. No delayed
+ * message is due before `delayed_due_from`, so starting there skips the index entries of deleted rows.
  */
 function retriesIn({ schema }: Database, state: RetryState): string {
   const all = `${schema}.messages WHERE queue = $1 AND ${WAITS_FOR_RETRY[state]}`

@@ -11,10 +11,10 @@ export const HOLDS_ALL = `current_setting('server_encoding') IN ('UTF8', 'SQL_AS
 
 /**
  * Lists the non-ASCII characters of the database's encoding, by trying to convert every possible byte sequence. That is
- * feasible because each remaining server encoding is either single-byte or a variant of EUC.
+ * feasible because each server encoding other than UTF8 and SQL_ASCII is either single-byte or a variant of EUC.
  *
- * `held` is a text instead of an array, because the server would copy an array for each character, which takes seconds
- * in EUC.
+ * The SQL collects the characters in a text (`held`). An array would be copied for each added character, which takes
+ * seconds for an EUC encoding.
  */
 export const LIST_CHARACTERS = `DO $$
 DECLARE own name := getdatabaseencoding(); bytes bytea; held text := '';

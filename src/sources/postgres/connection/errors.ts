@@ -47,8 +47,8 @@ const WRONG_TARGET = [
 const UNKNOWN_AUTHORITY = /self.signed|unable to (?:verify|get)/
 
 /**
- * The errors that were caused by a bad row. The code alone is not enough, because a login with a bad setting has the
- * same codes.
+ * The errors that were caused by the data of one row, such as a constraint violation. They are remembered here because
+ * the SQLSTATE alone is ambiguous: a login with an invalid setting fails with the same codes.
  */
 const badRows = new WeakSet<Error>()
 

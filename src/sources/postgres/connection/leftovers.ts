@@ -17,8 +17,8 @@ import type { Session } from './session.ts'
 const statuses = new WeakMap<Client, string>()
 
 /**
- * Terminates the stuck sessions. Cancelling them would be unsafe: the server would then report the commit as successful
- * to a client that is still connected.
+ * Terminates the sessions that are stuck waiting for a synchronous standby. Only cancelling their statements would be
+ * unsafe: the server would then report the unreplicated commit as successful to a client that is still connected.
  */
 const END_STALLED = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE wait_event = 'SyncRep' AND usename = session_user AND datname = current_database()

@@ -18,8 +18,8 @@ export const MIGRATION_MS = 15_000
  */
 const LOCK_MS = 1_500
 /**
- * The time limit of the migration. If a table is too large to index in this time, the operator must run the migration
- * at a suitable moment.
+ * The time limit of the migration. If a table is too large to index in this time, an administrator must run the
+ * migration by hand, when a longer block is acceptable.
  */
 const STATEMENT_MS = 5_000
 const FIRST_PAUSE_MS = 60_000
@@ -65,8 +65,9 @@ export async function migrate(session: Session, name: string, revision: number):
 }
 
 /**
- * Runs the migration, unless an earlier failure has paused it, and records a new failure. The `COMMIT` is part of the
- * same request, so that the tables never stay locked while the server waits for this process.
+ * Runs the migration, unless it has failed before and the time for the next try has not come. A new failure is stored
+ * for other processes to see. The `COMMIT` is sent together with the migration, so that the tables never stay locked
+ * while the server waits for this process.
  */
 async function tryUnlessPaused(
   session: Session,
@@ -106,8 +107,9 @@ async function tryUnlessPaused(
 }
 
 /**
- * A query for the server's time, the stored failure, and the transactions that lock the schema's tables. A role that
- * may not migrate gets no stored failure, because its try fails immediately anyway.
+ * Builds a query that returns the server's time, the stored details of the last failed migration, and the transactions
+ * that hold locks on the schema's tables. The failure is omitted for a role that may not migrate, because that role's
+ * attempt fails immediately anyway.
  */
 function factsOf(name: string): string {
   return `SELECT json_build_array(${NOW},

@@ -31,12 +31,14 @@ export class SessionPool {
   /** During an outage, the one pending attempt to connect. */
   #attempt: Promise<PooledSession> | undefined
   /**
-   * Incremented when a connection times out. Idle connections from an earlier generation are probably dead too, and are
-   * discarded.
+   * A counter that is incremented whenever a connection times out. An idle connection that was last used before the
+   * latest timeout is probably dead too, so it is discarded.
    */
   #generation = 0
   readonly #generations = new WeakMap<PoolClient, number>()
-  /** The latest generation for which `#clearServer` has ended the abandoned sessions on the server. */
+  /**
+   * The value of `#generation` when `#clearServer` last terminated the sessions that timeouts had left on the server.
+   */
   #clearedGeneration = 0
   /** The callbacks that `close()` runs. Each ends an active session, or a wait for a connection. */
   readonly #onClose = new Set<() => void>()
@@ -58,7 +60,8 @@ export class SessionPool {
       if (this.context.target.isCallersPool && (await isInTransaction(session))) {
         this.warn('MILLRACE_POSTGRES_LEAKED_TRANSACTION', LEAKED)
         discard(session)
-        // Return without `await`, so that an error of the next session does not reach this session's `catch`.
+        // Retry with another connection. Do not `await` the retry, or its error would reach the `catch` below, which
+        // would discard this connection a second time.
         return this.use(work)
       }
       if (this.#clearedGeneration < this.#generation) await this.#clearServer(session)
@@ -83,8 +86,8 @@ export class SessionPool {
 
   async #clearServer(session: Session): Promise<void> {
     this.#clearedGeneration = this.#generation
-    // Use a little under half of the timeout: it has doubled since the session was abandoned, and the server starts
-    // timing a statement later than the client.
+    // A session that we gave up on has waited at least as long as the timeout was at that time. The timeout has doubled
+    // since, so use half of it. Use a little less, because the server starts timing a statement later than the client.
     await endStalledSessions(session, 0.4 * this.context.silence.ms)
   }
 
@@ -112,7 +115,7 @@ export class SessionPool {
     const { target } = this.context
     return new Promise((resolve, reject) => {
       let timer: Timer | undefined
-      /** Stops waiting. Returns `false` if the wait had already failed or timed out. */
+      /** Stops waiting for a connection. Returns `false` if the wait had already failed or timed out. */
       const endWait = (): boolean => {
         timer?.stop()
         return this.#onClose.delete(fail)
@@ -132,7 +135,8 @@ export class SessionPool {
           if (endWait()) resolve(session)
           else giveBack(session)
         })
-        // Start the timer only after the current tick, by which time an idle connection has been handed over.
+        // Start the timeout only after the current tick. If the pool has an idle connection, it has handed it over by
+        // then, and no timer is needed.
         target.clock.afterMicrotasks(() => {
           if (this.#onClose.has(fail)) timer = target.clock.after(CONNECT_MS, () => fail(noConnectionIn(pool)))
         })

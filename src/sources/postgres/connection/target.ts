@@ -13,7 +13,8 @@ import { Charset } from './charset.ts'
 import { ignore } from './errors.ts'
 
 /**
- * The timeout for connecting. It is shorter than a call's timeout of 10 s, so that the call's error can show the cause.
+ * The timeout for connecting. It is shorter than the engine's timeout of 10 s for a whole operation, so that the user
+ * sees the connection error instead of a generic timeout.
  */
 export const CONNECT_MS = 8_000
 const POOL_SIZE = 4
@@ -36,8 +37,9 @@ export class Target {
   readonly database: string | undefined
   readonly hasTls: boolean
   /**
-   * What is wrong with the URL's TLS files, if anything. It is only used to explain a failed login, and not thrown,
-   * because `pg` may not need the file, or may find a corrected one at its next connection.
+   * What is wrong with the TLS files that the URL names, if anything. The text is only added to the error of a failed
+   * login. It is not thrown by itself, because `pg` may not need the file, or someone may fix the file before the next
+   * connection.
    */
   readonly tlsFlaw: string | undefined
   readonly charset = new Charset()
@@ -86,8 +88,8 @@ export class Target {
 
   openPool(): OpenPool {
     const open = this.#callersPool ? { pool: this.#callersPool, close: ignore } : this.#newPool()
-    // Without an error listener, a restart of the server would crash the process, through a connection that the backend
-    // has left idle.
+    // Without an error listener, a server restart would crash the process, because the pool emits `'error'` for each
+    // idle connection that it loses.
     if (open.pool.listenerCount('error') === 0) open.pool.on('error', ignore)
     return open
   }
@@ -114,8 +116,9 @@ export class Target {
 }
 
 /**
- * Creates a client that also works in an ES module bundle, which lacks `require`. `pg` calls `require` in the client's
- * constructor, and again when TLS starts, which is at the server's first reply at the latest.
+ * Creates a `pg` client that also works in an ES module bundle, which has no global `require`. `pg` calls `require` in
+ * the client's constructor, and again when TLS starts. So `require` is provided during the constructor, and during each
+ * socket event up to the first data from the server.
  */
 function newBundleSafeClient(pg: Pg, config: ClientConfig): Client {
   const client = withCommonJsGlobals(() => new pg.Client(config))

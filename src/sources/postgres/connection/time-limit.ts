@@ -1,8 +1,8 @@
 import type { Clock } from '../../../contract/runtime/clock.ts'
 
 /**
- * How long a raised limit lasts. A success does not lower it, because fast statements succeed between the retries of a
- * slow one.
+ * How long a raised timeout stays raised. A success does not lower it, because fast statements keep succeeding between
+ * the retries of the slow statement that needs the extra time.
  */
 const RAISED_MS = 60_000
 
@@ -28,8 +28,8 @@ export class TimeLimit {
   }
 
   /**
-   * Doubles the limit. `exceededMs` is the limit that the failed work started with, so several failures with one cause
-   * double it only once.
+   * Doubles the timeout. `exceededMs` is the timeout that was in force when the failed work started. So if several
+   * concurrent statements fail for the same reason, the timeout doubles only once.
    */
   raiseAbove(exceededMs: number): void {
     this.#raisedMs = Math.min(Math.max(2 * exceededMs, this.ms), this.maxMs)

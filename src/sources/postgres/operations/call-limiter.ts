@@ -10,13 +10,19 @@ import { topicOf } from '../../../contract/reserved/names.ts'
 import { REAL_CLOCK } from '../../../contract/runtime/clock.ts'
 
 /**
- * Admit more calls than the pool has connections, so that a few wait in the pool itself. If it has no connection to
- * give, its error then shows the cause.
+ * The semaphore admits this many database calls per pooled connection, so a few calls wait inside the `pg` pool. If the
+ * pool cannot supply a connection, those calls fail with an error that names the cause.
  */
 const CALLS_PER_CONNECTION = 4
-/** How often to report progress. It is much shorter than the engine's timeout for a call. */
+/**
+ * How often to tell the engine that waiting calls are making progress, so that it does not time them out. The interval
+ * is much shorter than the engine's timeout.
+ */
 const REPORT_EVERY_MS = 1_000
-/** The name of the pool's semaphore. The other semaphores are named after their topics. */
+/**
+ * The name of the semaphore that guards the connection pool. Each other semaphore guards one topic, and has that
+ * topic's name.
+ */
 const POOL = ''
 
 interface Waiter {
@@ -38,8 +44,8 @@ export class CallLimiter {
   #reportedAt = Number.NEGATIVE_INFINITY
 
   /**
-   * `onProgress` is called with the queues whose calls are waiting while the server answers earlier calls. That keeps
-   * them from timing out.
+   * `onProgress` is called while the server is busy but responding. It gets the names of the queues whose calls are
+   * still waiting, so that the engine does not time those calls out.
    */
   constructor(poolSize: number, onProgress: (queues: ReadonlySet<string>) => void) {
     this.poolSize = poolSize
@@ -52,8 +58,9 @@ export class CallLimiter {
   }
 
   /**
-   * Creates the groups of a topic one at a time. Each creation counts the other groups, so concurrent ones would
-   * conflict and fill the pool.
+   * Runs `make`, which creates a group (a subscribed queue) of a topic. Only one runs at a time for each topic. Each
+   * creation reads the list of the topic's groups, so concurrent creations would conflict, and their retries would fill
+   * the pool.
    */
   toTopic<T>(group: string, make: () => Promise<T>): Promise<T> {
     return this.#run(topicOf(group) as string, 1, group, make)
@@ -85,8 +92,8 @@ export class CallLimiter {
   }
 
   /**
-   * Reports the waiters of all semaphores, because the call that holds a topic's semaphore may itself be waiting for
-   * the pool.
+   * Reports progress for the calls that wait at any semaphore, not only the pool's. A call that holds a topic's
+   * semaphore may be waiting for the pool, so the calls behind it depend on the pool too.
    */
   #reportProgress(): void {
     if (REAL_CLOCK.now() < this.#reportedAt + REPORT_EVERY_MS) return

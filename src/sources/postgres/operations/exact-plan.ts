@@ -15,37 +15,46 @@ import type { Snapshot, Snapshots, Wants } from '../working-set/snapshot.ts'
 import type { Call } from './calls.ts'
 import { type Pending, Plan } from './plan.ts'
 
-/** The operations of one call, together with what earlier plans for them have learnt. */
+/**
+ * The operations to send in one database call, plus what earlier attempts have learnt, such as the rows that they need.
+ */
 export interface Batch {
   readonly queue: string
   readonly operations: readonly Pending[]
   /** Whether callers have given up, so that the call must no longer be sent. */
   readonly isWithdrawn: () => boolean
-  /** The rows that the next load must read, by queue. */
+  /** For each queue, the rows that the next snapshot must include. */
   readonly wanted: Map<string, Wants>
   /** The tokens of the claims that were acked in a user's transaction that is still open. */
   readonly pinned: Set<string>
-  /** This process's id in notifications. `waiter` is the same id, but is set only while the process is listening. */
+  /**
+   * This process's id in notifications. `waiter` is the same id, but is set only while `LISTEN` works, so that the
+   * process can be woken.
+   */
   readonly writer: number
   readonly waiter: number | undefined
-  /** Runs the operations without applying the inbox first. */
+  /**
+   * Runs the operations without first applying the pending entries of the table `inbox`. Used for renewals and acks
+   * that cannot wait for a long inbox.
+   */
   readonly isUrgent?: true
   /**
-   * Set once the call holds its topic's semaphore, so no other call of this process is creating a group of that topic.
+   * Set once these operations may create a group of a topic. They then hold the topic's semaphore, so this process
+   * creates no other group of that topic at the same time.
    */
   readonly mayMakeGroup?: true
   /** Makes the call fail with the conflict `'busy'` instead of waiting for the lock. */
   readonly neverWaits?: true
   /**
-   * Whether a caller in this process waits for an outcome. The reply to a `request()` does not count, because it is
-   * always announced.
+   * Whether code in this process is waiting for the result of a message. `request()` does not count, because other
+   * processes always send a notification for its reply.
    */
   isWatching(): boolean
 }
 
 /**
- * After a caller has asked for an outcome, all processes announce each ended message of the queue for this long. A
- * caller that is still waiting asks again before the time is up.
+ * When some code waits for a message's result, the queue is marked as watched for this long. Meanwhile, all processes
+ * send a notification for each message that ends. Code that is still waiting asks again, which renews the mark.
  */
 const WATCHED_MS = 120_000
 
@@ -72,8 +81,8 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
   }
 
   /**
-   * Also true while inbox entries are left, so no operation runs before the whole inbox is applied. It could otherwise
-   * miss a committed message or ack.
+   * Whether no more operations may run in this plan. That is also the case until all entries of the table `inbox` are
+   * applied. An operation could otherwise miss an enqueue or an ack that a user has already committed.
    */
   override get isFull(): boolean {
     return super.isFull || [...this.sets.values()].some((set) => set.isOutdated || set.hasEntriesLeft)
@@ -99,8 +108,8 @@ export class ExactPlan extends Plan<ExactSet> implements ExactHost {
 }
 
 /**
- * Whether upkeep could not change the loaded rows: the inbox is empty, and none of the rows is due. A read can then
- * skip the upkeep.
+ * Whether a read can skip the upkeep (the processing of due delays, leases and retention). That is the case if the
+ * table `inbox` has no entries for the queue, and none of the loaded rows is due for a change.
  */
 function isAtRest(snapshot: Snapshot | undefined, now: number): boolean {
   if (snapshot?.inbox.length !== 0) return false

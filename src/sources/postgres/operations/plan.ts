@@ -48,7 +48,10 @@ export abstract class Plan<Working extends WorkingSet> implements SetHost {
   hasMissed = false
   bytes = 0
 
-  /** The plan adds each row that it misses to `wanted`, so that the next load reads it. */
+  /**
+   * `wanted` lists the rows that the next snapshot must include. The plan adds each row that an operation needs but
+   * that is not loaded.
+   */
   constructor(queue: string, snapshots: Snapshots, wanted: Map<string, Wants>) {
     this.queue = queue
     this.snapshots = snapshots

@@ -21,8 +21,8 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
   if ('conflict' in reply) return
   for (const [index, { name, changes, now, hasDelay }] of [...plan.sets.values()].entries()) {
     const { wasHeldBack = true, hasWoken = false, isClaimable = true, isWatched = true } = reply.queues[index] ?? {}
-    // Wake other consumers only if a message is still claimable. This call may itself have claimed the message that it
-    // made ready.
+    // Wake other consumers only if a message is still claimable. The same database call may have made a message ready,
+    // and then claimed it.
     changes.isReady = (changes.isReady || wasHeldBack || hasWoken) && isClaimable
     const unsent = hasNotified ? { ...changes, isReady: false, dueAt: hasDelay ? NEVER : changes.dueAt } : changes
     const dueAt = changes.dueAt + (reply.queues[index]?.hasPassedRetryOn ? RETRIER_MS : 0)
@@ -36,8 +36,8 @@ export function publishExact(hints: PostgresHints, plan: ExactPlan): void {
     // for that.
     if (counters.ready > snapshot.state.counters.ready && snapshot.state.hasWaiters) changes.isReady = true
     if (counters.ready === 0 && plan.claims > 0) changes.isReady = false
-    // The server applies new per-key settings only after the plan has run, so wake the consumers: only a claim can tell
-    // which keys are claimable now.
+    // The settings that order the messages have changed, or the queue was removed. The server applies that itself, so
+    // this process cannot tell which messages are claimable now. Wake the consumers, so that they find out by claiming.
     if (isOutdated) changes.isReady = true
     hints.publish(name, changes, now, watchedUntil > now)
   }

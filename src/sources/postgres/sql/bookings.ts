@@ -36,17 +36,22 @@ ${passOnTableGrants('bookings')}`
 
 const PERMIT = '(id text, cost float8, until float8)'
 
-/** The id of the advisory lock for the limit and the key in `request`. */
+/**
+ * Builds the SQL for the id of the advisory lock that protects one key of one rate limit. The SQL variable `request`
+ * names both.
+ */
 function lockOf(schemaName: string): string {
   return `hashtextextended(concat_ws('/', ${schemaName}, request->>'name', request->>'key'), 0)`
 }
 
 /**
- * Returns the SQL that calls `book` for each request in a JSON array, as one protocol message and one transaction.
+ * Builds the SQL that calls the function `book` for each request in a JSON array, as one protocol message and one
+ * transaction.
  *
- * It takes all advisory locks first, in a fixed order, so that two such transactions cannot deadlock. It locks the rows
- * up front too, because `book` also deletes the expired rows of other keys. It sets READ COMMITTED, because at a
- * stricter level, which may be the role's default, a request would fail after every wait for a lock.
+ * - It takes all advisory locks first, in a fixed order, so that two such transactions cannot deadlock.
+ * - It also locks its rows first, because `book` deletes expired rows of other keys, and skips only the locked ones.
+ * - It sets READ COMMITTED. The role's default may be stricter, and a request would then fail after every wait for a
+ *   lock.
  */
 export function bookAll(schemaName: string, requests: string): string {
   const each = `jsonb_array_elements(${requests}) AS request`

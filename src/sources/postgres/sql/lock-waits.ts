@@ -8,8 +8,9 @@
  */
 
 /**
- * How long each try waits for a lock. It is longer than the second after which autovacuum releases its lock, and
- * shorter than the `lock_timeout` of the queues' calls.
+ * How long each try of the migration waits for a table lock. Autovacuum gives up its lock after one second, so the wait
+ * must be longer than that. Queue operations line up behind the waiting migration, so it must be shorter than their
+ * `lock_timeout`.
  */
 const TRY_MS = 2_000
 

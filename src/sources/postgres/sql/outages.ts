@@ -5,14 +5,14 @@
  */
 
 /**
- * Whether a key has an outage. It also checks the counts, because an earlier release may have left `outage` set on a
- * key without messages.
+ * Whether the service behind a message key is recorded as down. The condition also requires the key to have messages,
+ * because an earlier release may have left `outage` set on an empty key.
  */
 const IS_FAILING = 'outage IS NOT NULL AND unused_since IS NULL AND ready + claimed + waiting > 0'
 
 /**
- * Adds the columns for outages. `outage` is a `KeyOutage` as JSON. `is_stalled` says that a message waits out an
- * outage, and is meaningful only while it is delayed.
+ * Adds the columns that track services that are down. `outage` is a message key's `KeyOutage` as JSON. `is_stalled`
+ * says that a message was delayed because of an outage, and is meaningful only while the message is delayed.
  */
 export const OUTAGE_COLUMNS = `LOCK queue_states;
 ALTER TABLE messages ADD IF NOT EXISTS is_stalled boolean;

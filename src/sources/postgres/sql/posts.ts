@@ -16,11 +16,14 @@ import { MAX_TAKEN_MESSAGES } from './inbox.ts'
 import { IS_BACKLOG, NOTICE_OF_ENTRY } from './waking.ts'
 
 /**
- * Once the inbox has this many entries, enqueues wait for the lock. That slows producers down to the speed of the
- * queue.
+ * Once the table `inbox` has this many rows for a queue, enqueues stop bypassing the queue's lock, and wait for it.
+ * That gives producers backpressure.
  */
 export const MAX_POSTS = 50
-/** The most messages in one post. It is small enough that one quick call can apply all posts. */
+/**
+ * The maximum number of messages in one enqueue that bypasses the queue's lock (a *post*). Even with `MAX_POSTS` such
+ * enqueues pending, one database call can then apply them all.
+ */
 export const MAX_POSTED_MESSAGES = MAX_TAKEN_MESSAGES / MAX_POSTS
 
 const POST_LOCK = 'hashtext(current_schema()), 1024 + lock_number(name)'

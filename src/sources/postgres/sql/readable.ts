@@ -27,9 +27,9 @@ const OTHER_COLUMNS =
   'state, key, priority, attempt, consumer, enqueued_at, claimed_at, due_at, ended_at, payload, result, details'
 
 /**
- * Casts a column to `json`. The JSON operators fail on an escape for U+0000 or for a character that the database lacks,
- * so each escape for U+0000 or a non-ASCII character becomes plain text. `chr(1)` temporarily stands for an escaped
- * backslash.
+ * Casts a text column to `json`. PostgreSQL's JSON operators fail on the escape `\u0000`, and on an escape for a
+ * character that the database's encoding lacks. So the escapes for U+0000 and for non-ASCII characters get a second
+ * backslash, which makes them plain text. Meanwhile, `chr(1)` stands in for each escaped backslash.
  */
 function asJson(column: string): string {
   return `replace(regexp_replace(replace(${column}, ${TWO}, chr(1)),
@@ -37,8 +37,8 @@ function asJson(column: string): string {
 }
 
 /**
- * The view's branch for the messages that are still in the inbox. As in the queue, a delay counts from the next whole
- * millisecond.
+ * The part of the view that shows committed enqueues which are still in the table `inbox`. As in the queue itself, a
+ * delay counts from the next whole millisecond.
  */
 const NEW_MESSAGES = `SELECT true, ${unescaped('queue')}, r.id, CASE WHEN delay_ms > 0 THEN 'delayed' ELSE 'ready' END,
     replace(key, ${ONE}, ${TWO}), priority, 1, NULL, written_at, NULL, CASE WHEN delay_ms > 0 THEN written_at + 1 + delay_ms END, NULL,

@@ -8,7 +8,7 @@
  */
 import { NOW, numberIn, parsed } from './fragments.ts'
 
-/** The cap on a rate's window. It keeps a claim's time plus the window within JavaScript's safe integers. */
+/** The cap on a rate's `perMs`. It keeps a claim's timestamp plus `perMs` within JavaScript's safe integers. */
 const MAX_WINDOW_MS = 2 ** 52
 
 const READ_SETTINGS = `stored := (SELECT settings FROM queues WHERE name = s.queue);
@@ -28,9 +28,12 @@ BEGIN
 END $$;`
 
 /**
- * A migration that recomputes these columns, because the functions before revision 13 could wrongly take them from a
- * queue's `overrides`. It takes each affected queue's lock, or a running call would store the wrong numbers again. So
- * it must come before any statement that locks a table.
+ * A migration that recomputes the settings columns of `queue_states`. Before revision 13, the SQL could wrongly read
+ * them from the `overrides` field of a queue's settings.
+ *
+ * It locks each affected queue, because a running operation would otherwise store the wrong numbers again. Running
+ * operations hold that lock while they wait for tables, so this migration must come before any statement that locks a
+ * table.
  */
 export const REPAIR_SETTINGS = `DO $repair$
 DECLARE overridden text; stored text; before queue_states; s queue_states;

@@ -21,8 +21,11 @@ const NEEDS_EXACT_CALL = `'{"conflict":"state"}'`
 const STARTED = withNewStarts('s', 's.claims_granted')
 
 /**
- * Handles the calls that can finish without the lock: a claim alone that finds no work, and a call that finds the lock
- * busy and must not wait (a post, or `never_waits`).
+ * The SQL for the requests that can finish without the queue's lock:
+ *
+ * - a request that only claims, and finds no work;
+ * - an enqueue that finds the lock busy, and writes to the table `inbox` instead;
+ * - a request with `never_waits` that finds the lock busy.
  */
 const ANSWER_WITHOUT_LOCK = `
   IF request IS NOT NULL AND changes->1 IS NULL AND NOT jsonb_exists_any(changes->0, '{counters,reads}') THEN
@@ -47,7 +50,8 @@ const READ_STATE = `
     had_backlog[i] := ${IS_BACKLOG};`
 
 /**
- * An urgent call skips the inbox and the upkeep. It conflicts if the inbox has an ack for a claim that the call ends.
+ * The check for an urgent request, such as a lease renewal, which does not wait for the table `inbox` to be applied. If
+ * the request ends a claim for which that table holds an ack, it is rejected with a conflict.
  */
 const CHECK_ACKS_IN_INBOX = `
         PERFORM FROM jsonb_to_recordset(c->'ending_claims') r(id text), messages m
@@ -70,7 +74,8 @@ const TAKE_INBOX_OVER = `
         END;`
 
 /**
- * Requires an exact call if a lease or a time to live has expired, because only the TypeScript logic can handle those.
+ * Rejects the request with a conflict if a lease or a time to live has expired. SQL cannot handle those, so the client
+ * must load a snapshot and handle them in TypeScript.
  */
 const CHECK_UPKEEP = `
         IF ${UPKEEP_AT} <= now_ms THEN
@@ -79,8 +84,8 @@ const CHECK_UPKEEP = `
         END IF;`
 
 /**
- * Requires an exact call if a message with a time to live is about to become ready, because only the TypeScript logic
- * can start that time.
+ * Rejects the request with a conflict if a delayed message with a time to live is about to become ready. Only the
+ * TypeScript code can compute its expiry, so the client must load a snapshot.
  */
 const CHECK_DELAYS = `
       IF s.delayed_due_from <= now_ms THEN
@@ -89,8 +94,8 @@ const CHECK_DELAYS = `
       END IF;`
 
 /**
- * Checks one change. `conflict_of` must come first, because it locks the rows of the claims that end. After that, no
- * ack for them can enter the inbox.
+ * Checks the changes to one queue for conflicts. `conflict_of` must run before the table `inbox` is read. It locks the
+ * rows of the claims that the request ends, so that no user's transaction can add an ack for them after that read.
  */
 const CHECK_CHANGE = `
     DECLARE
@@ -189,9 +194,12 @@ const NOTIFY_OF_DELAY = `
     END IF;`
 
 /**
- * Notifies all processes if a blocked key becomes claimable earlier than any that they have a timer for. They need no
- * timer while no key blocks a message. The notice goes to all, because a process whose last claim was an exact call is
- * not in the list of waiters.
+ * A message key can be blocked until a known time, for example by a per-key rate. This SQL notifies all processes if
+ * that time is earlier than the one that they have a timer for, or if they have no timer because no message was blocked
+ * before.
+ *
+ * It notifies all processes, and not only those in the list of waiters, because a process that last claimed from a
+ * snapshot is not in that list.
  */
 const NOTIFY_OF_KEY = `
     IF s.held_back > 0 AND s.keys_due_from IS NOT NULL THEN

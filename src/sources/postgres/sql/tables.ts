@@ -12,8 +12,8 @@ import { WORKFLOW } from '../../../contract/reserved/names.ts'
 import { CRASH_REASONS } from '../../../contract/reserved/reasons.ts'
 
 /**
- * The counters that a quick call adds to, in groups that usually change together. SQL skips a group that a change does
- * not touch.
+ * The counters of a queue that a client can increment without reading them. They are grouped by which usually change
+ * together, so that the SQL can skip a whole group with one check.
  */
 export const COUNTER_GROUPS = [
   ['claimed', 'bytes', 'ends', 'acked'],
@@ -134,7 +134,8 @@ CREATE TABLE flushes (pid int) ${VACUUM_EARLY};
 ALTER TABLE flushes REPLICA IDENTITY FULL;`
 
 /**
- * The SQL version of `hasBacklog` in `sources/lifecycle`. It excludes unused rows, because they keep their last counts.
+ * The SQL condition for a message key with more than one ready message, like `hasBacklog` in `sources/lifecycle`. It
+ * excludes rows that are marked as unused, because those keep their last counts.
  */
 export const HAS_BACKLOG = `ready > 1 AND key <> '' AND unused_since IS NULL`
 
@@ -146,14 +147,17 @@ CREATE INDEX IF NOT EXISTS key_queues_backlog ON key_queues (queue, ready DESC, 
 export const WAITERS = 'ALTER TABLE queue_states ADD IF NOT EXISTS waiters int[];'
 
 /**
- * Adds the id of the last process that has failed a message and passed its retry to another process: see `waking.ts`.
+ * Adds the column `retrier`: the id of the last process whose handler failed, and whose retry was given to another
+ * process. See `waking.ts`.
  */
 export const RETRIER = 'ALTER TABLE queue_states ADD IF NOT EXISTS retrier int;'
 
 /**
- * The SQL version of `waitsForRetry` in the driver contract. It matches `details` as text, because that may contain
- * characters that the type `json` rejects. The last regular expression finds the latest error, which is the only string
- * there that ends a list.
+ * The SQL version of `waitsForRetry` in the driver contract. It searches the column `details` as text, because that
+ * JSON may contain characters that the type `json` rejects.
+ *
+ * The last pattern excludes a message whose latest error is a crash of its worker. It finds that error by the `"]`
+ * after it, because no other list in `details` ends with a string.
  */
 export const WAITS_FOR_RETRY = {
   delayed: `state = 'delayed' AND attempt > 1`,

@@ -8,7 +8,10 @@ import { AGEING_RANK } from '../../lifecycle/order.ts'
 /** Whether the queue has `ageing`, and some keys may still be waiting for their turn in the current round. */
 export const IS_IN_ROUND = `s.has_keys AND s.fronts[1][1] = ${AGEING_RANK} AND s.fronts[1][2] <= s.turn`
 
-/** Calls `admit_urgent_keys` for the rows that the change `c` has written, if a round is in progress. */
+/**
+ * Calls `admit_urgent_keys` for the messages that the client's change `c` has inserted or updated. Skipped unless some
+ * keys are still waiting in the current round of the round-robin.
+ */
 export const ADMIT_URGENT_KEYS = `IF ${IS_IN_ROUND} AND jsonb_exists_any(c, '{inserts,updates}') THEN
     s := admit_urgent_keys(s, coalesce(c->'inserts', '[]') || coalesce(c->'updates', '[]'));
   END IF;`

@@ -25,14 +25,14 @@ import { ALL_SKIP, dueIn, NEXT_DUE_AT } from './fragments.ts'
 import { CLAIMABLE } from './rules.ts'
 
 /**
- * A chosen process may have crashed, frozen or be shutting down. So its deputy claims this much later, and all other
- * processes after `OTHERS_MS`.
+ * The process that a notification picks to claim may have crashed or frozen. So a second process, the *deputy*, claims
+ * this much later. All other processes claim after `OTHERS_MS`.
  */
 export const DEPUTY_MS = 100
 export const OTHERS_MS = 2_000
 /**
- * How much later than the timekeeper the process that failed a message claims its retry. If the timekeeper is gone, the
- * retry is this late.
+ * When a handler fails, another process is picked to run the retry. The process that failed also tries to claim the
+ * retry, but this much later. So if the other process is gone, the retry is late by this amount.
  */
 export const RETRIER_MS = 20
 /** The longest list of waiters. It keeps the state row small. */
@@ -48,21 +48,25 @@ const TIMEKEEPER = `cardinality(s.waiters) - CASE WHEN ${RETRIER_IS_LAST} THEN 1
 const DEPUTY = `CASE WHEN ${RETRIER_IS_LAST} THEN s.retrier ELSE s.waiters[1] END`
 
 /**
- * Whether messages are claimable, and no process is listed as waiting. An earlier notification has then woken all
- * processes, so no other is needed.
+ * An SQL condition: messages are claimable, and no process is listed as idle. An earlier notification has then already
+ * woken all processes, so a new message needs no notification.
  */
 export const IS_BACKLOG = `${CLAIMABLE} > 0 AND s.waiters IS NULL`
 
 /**
- * The notification for a new inbox entry. The entry's writer does not hold the lock, so it cannot remove the chosen
- * process from `waiters`.
+ * The notification for an enqueue that was written to the table `inbox`. It picks the first idle process in `waiters`,
+ * but leaves that process in the list, because changing the list needs the queue's lock.
  */
 export const NOTICE_OF_ENTRY = `notice_of(s.queue, NULL, NULL, s.waiters[:1], nullif(${LAST_WAITER}, s.waiters[1]))`
 
 /**
- * When the process `waiter` should claim next. The timekeeper gets the exact due time, its deputy a little later, and
- * the other waiters much later. The deputy is the retrier if that is last in `waiters`, and otherwise the first
- * process.
+ * When the idle process `waiter` should next try to claim. The times are staggered, so that not all processes claim at
+ * once:
+ *
+ * - one process, normally the last in `waiters`, gets the exact time at which work is due;
+ * - a backup gets a slightly later time. The backup is the first process, or the last one if its handler has just
+ *   failed;
+ * - all other processes in the list get a much later time.
  */
 export const DUE_AT_OF_WAITER = `${NEXT_DUE_AT} + CASE WHEN waiter = s.waiters[${TIMEKEEPER}] THEN 0
       WHEN waiter = s.waiters[1] AND (${RETRIER_IS_LAST}) IS NOT TRUE THEN ${DEPUTY_MS}

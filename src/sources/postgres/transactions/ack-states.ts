@@ -38,8 +38,9 @@ export async function readStates(
 }
 
 /**
- * The SQL expression for the state of the ack `r`. After a crash or a failover, the server reuses the ids of lost
- * transactions. So a transaction counts as committed only if the tables agree.
+ * Builds the SQL expression that says whether the transaction of the ack `r` is open, committed or rolled back. The
+ * transaction's status alone is not enough: after a crash or a failover, the server reuses the ids of lost
+ * transactions. So a committed status is also checked against the tables `inbox` and `messages`.
  */
 function stateIn(schema: string): string {
   return `CASE ${schema}.status_of(r.writer::xid8) WHEN 'open' THEN 'open' WHEN 'rolled-back' THEN 'rolled-back' ELSE CASE

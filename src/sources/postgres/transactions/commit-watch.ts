@@ -18,8 +18,9 @@ const MAX_WAIT_MS = 250
 const ANNOUNCE_EVERY_MS = 100
 const SILENCE_MS = 400
 /**
- * After this long without an announcement, the pool may have to connect first. `add()` then waits for the announcement,
- * but only briefly, because the user's transaction may hold the pool's last connection.
+ * If no heartbeat was sent to other processes for this long, the pool may have to connect before it can send one.
+ * `add()` then waits for the heartbeat, but only for `CONNECT_WAIT_MS`, because the user's transaction may be holding
+ * the pool's last connection.
  */
 const COLD_AFTER_MS = 5_000
 const CONNECT_WAIT_MS = 100
@@ -71,7 +72,7 @@ export class CommitWatch {
     while (this.#open.size > 0) {
       await sleep(REAL_CLOCK, this.#waitMs, { unref: true })
       this.#waitMs = Math.min(2 * this.#waitMs, MAX_WAIT_MS)
-      // Stop watching after an error. The consumers' slow poll then finds the inbox entries.
+      // Stop watching after an error. The consumers then find the committed messages at their next periodic poll.
       if (this.#open.size > 0) await this.#check().catch(() => this.stop())
     }
     this.#isWatching = false

@@ -23,7 +23,9 @@ interface Reader {
 }
 
 const OLDEST: ListName = { list: 'oldestFinished' }
-/** How many end times of the oldest finished messages the first load reads. */
+/**
+ * The first snapshot loads the end times of this many of the oldest history entries, to find those that have expired.
+ */
 const FIRST_READ = 101
 
 /** The loaded part of a queue's history, plus the messages that the operations have added. */
@@ -77,8 +79,8 @@ export class LoadedHistory implements HistoryStore {
   }
 
   /**
-   * Only sets `needsTrim`, because only the server knows the sizes. It trims after each change that adds a message or
-   * has that flag.
+   * Deletes nothing here, because only the server knows the sizes of the entries. It sets `needsTrim` instead. The
+   * server trims the history whenever a write has that flag, or adds an entry.
    */
   trimToBytes(): boolean {
     this.needsTrim = this.state.mayExceedMaxBytes

@@ -56,8 +56,8 @@ export class MessageLists {
   }
 
   /**
-   * Returns a loaded list. If it is not loaded, records a miss, so that the next snapshot has its first `limit`
-   * messages.
+   * Returns the loaded part of a list. If the list is not loaded, returns `undefined`, and requests its first `limit`
+   * messages for the next snapshot.
    */
   windowOf(name: ListName, limit: number): Window<Message> | undefined {
     const window = this.#windows.get(idOfList(name))

@@ -10,8 +10,8 @@ export interface Order<T> {
 export const GROWTH = 8
 
 /**
- * The loaded first items of a long sorted list in the database, kept in order while operations change them. An exact
- * set uses one window for each list of messages or keys.
+ * The first items of a long sorted list in the database, such as the ready messages. It keeps them in order while
+ * in-memory operations add and remove items. `ExactSet` uses one window for each list of messages or keys.
  *
  * The window ends at the position of the last loaded item. An item that moves past that end leaves the window, because
  * items that are not loaded may come before it.

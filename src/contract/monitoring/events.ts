@@ -17,7 +17,7 @@ export interface Released {
   readonly abandoned: number
 }
 
-/** Counts the messages that a flow has processed, by how they were settled. */
+/** Counts the messages that a pipeline has processed, by how they were settled. */
 export interface Summary extends Released {
   readonly acked: number
   readonly requeued: number
@@ -29,9 +29,9 @@ export interface Summary extends Released {
 /** What a sink such as `runWorker` or `drain` resolves to. */
 export interface SinkSummary extends Summary {
   /**
-   * `true` if an `AbortSignal`, a process signal such as SIGTERM, or `source.stop()` has shut down the flow or one of
-   * its sources, and `false` if the flow completed by itself. The property is always set. It is not enumerable, so a
-   * test can compare a summary with a plain object of counts.
+   * `true` if an `AbortSignal`, a process signal such as SIGTERM, or `source.stop()` has shut down the pipeline or one
+   * of its sources, and `false` if the pipeline completed by itself. The property is always set. It is not enumerable,
+   * so a test can compare a summary with a plain object of counts.
    */
   readonly stopped?: boolean
 }

@@ -19,8 +19,8 @@ import { mayHaveOwnLanes, OwnLanes } from '../keys/own-lanes.ts'
 
 /**
  * A delivery or a batch of deliveries, which is what failure policies such as `retryLater` accept. If this name appears
- * in a compile error, the operator is probably placed after the handler, where the flow emits the handler's results.
- * Move it before the handler.
+ * in a compile error, the operator is probably placed after the handler, where the pipeline emits the handler's
+ * results. Move it before the handler.
  */
 export type DeliveriesBeforeTheHandler = Delivery<unknown> | readonly Delivery<unknown>[]
 

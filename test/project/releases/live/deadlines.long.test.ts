@@ -66,6 +66,8 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last
     ['drop', { expiredTotal: 1 }],
   ])('whenExpired: %s outlasts a retry and an outage in that release', async (whenExpired, expected) => {
     const { today, endByOld } = share(kind, { whenExpired })
+    // The old process must have started before the time to live begins.
+    await endByOld({ kind: 'ack' })
     await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
     await endByOld({ ...FAILURE, delayMs: 0 })
     await endByOld({ ...OUTAGE, delayMs: HOUR_MS })
@@ -75,6 +77,8 @@ describe.each(['sqlite', 'redis', 'postgres', 'etcd'] as const)('beside the last
 
   it('that release requeues and does a message that has expired in an outage', async () => {
     const { today, old, endByOld } = share(kind)
+    // The old process must have started before the time to live begins.
+    await endByOld({ kind: 'ack' })
     await today.enqueue('code', { id: 'a', ttlMs: 3_000 })
     await endByOld({ ...OUTAGE, delayMs: HOUR_MS })
     await until('the message expires', async () => (await today.stats()).delayed === 0)

@@ -1,7 +1,7 @@
 /**
  * Defines the public `through` operator, which turns a user's async generator into a pipeline step. The work is done in
  * `through/`: `generator-stage.ts` runs one subscription, `generator-call.ts` tracks the deliveries of one generator,
- * and `culprit.ts` finds the row that made a generator throw.
+ * and `culprit.ts` finds the delivery that made a generator throw.
  */
 import type { Observable } from 'rxjs'
 import type { Flow } from '../contract/api/flow.ts'

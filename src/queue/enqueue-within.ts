@@ -3,7 +3,8 @@
  * Workflows and schedules use it for their transactional methods too.
  *
  * These calls bypass `queue.calls`, which orders and retries the queue's other calls. Those other calls need a
- * connection from the pool, and the caller may be holding the last one, so waiting for them could deadlock.
+ * connection from the pool, and the caller's transaction may be holding the last connection. Waiting for them could
+ * therefore deadlock.
  */
 
 import type { Enqueued, Entry } from '../contract/api/queue.ts'

@@ -2,9 +2,9 @@
  * Implements `queue.request()`: enqueues a message, and waits for its handler's reply. Each `Queue` object has one
  * `Requester`.
  *
- * A request is a message with a reserved id, and its reply is that message's outcome. However a request ends, it is
- * then cancelled in the store. That deletes whatever is left of it: the waiting message, the claimed message, or the
- * reply.
+ * A request is a message with a reserved id, and its reply is the result that is stored when that message is acked.
+ * Whether the call succeeds, fails or times out, the message is afterwards cancelled in the store. The cancel deletes
+ * whatever is left: the waiting message, the claimed message, or the reply.
  */
 
 import type { Outcome, RequestOptions } from '../contract/api/queue.ts'

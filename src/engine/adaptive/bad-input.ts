@@ -1,6 +1,10 @@
 /**
- * Detects whether a step's failures are caused by bad messages rather than by overload, so that `Tuner` does not lower
- * the concurrency for them. A message that failed from overload succeeds in a retry, but a bad message never does.
+ * Detects whether a handler's or a stage's calls fail because their messages are bad, rather than because the called
+ * service is overloaded. `Tuner`, which implements the `adaptive()` concurrency, then does not lower the concurrency
+ * for those failures.
+ *
+ * Retries show the difference: a message that failed from overload succeeds at a lower concurrency, but a bad message
+ * never does.
  */
 import { Outliers } from './outliers.ts'
 

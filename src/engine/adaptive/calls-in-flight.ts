@@ -1,9 +1,10 @@
 /**
- * Tracks a step's running calls for `Tuner`. A call that takes far longer than usual is *overdue*, and no longer counts
- * towards the concurrency limit. Otherwise four hanging calls could halt a step that is allowed a hundred.
+ * Tracks the running calls of a handler or a stage for `Tuner`, which implements the `adaptive()` concurrency. A call
+ * that takes far longer than usual is *overdue*, and no longer counts towards the concurrency limit. Otherwise four
+ * hanging calls could fill a current limit of four for good, although `max` allows a hundred.
  *
- * If no call succeeds meanwhile, the whole service may be hanging. The step then adds only one call at a time, and
- * doubles the wait before each.
+ * If no call succeeds meanwhile, the whole service may be hanging. Only one extra call then starts at a time, and the
+ * wait before each extra call doubles.
  */
 import type { Call } from './tuner.ts'
 

@@ -1,9 +1,12 @@
 /**
- * Lets `Tuner` distinguish overload from background failures, such as bad input or a stray 429, without looking at the
- * errors. It learns the usual failure rate from *dips*, the periods in which the tuner lowers the concurrency.
+ * Lets `Tuner`, which implements the `adaptive()` concurrency, distinguish overload from background failures, such as
+ * bad input or a stray 429. It does not look at the errors.
  *
- * Successes fill a budget, and failures drain it. A failure that the budget does not cover counts as overload. If calls
- * never fail in a dip, the budget stays empty.
+ * The tuner regularly lowers the concurrency for a moment, which is called a *dip*. Failures during a dip are assumed
+ * not to come from overload, so they show the usual failure rate.
+ *
+ * That rate sets a budget of tolerated failures, which successes refill and failures drain. A failure that the budget
+ * does not cover counts as overload. If calls never fail in a dip, the budget shrinks until it covers no failure.
  */
 
 /** The usual failure rate is averaged over this many calls. A longer window would adapt more slowly. */

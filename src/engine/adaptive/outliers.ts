@@ -3,7 +3,7 @@
  * own endpoint is down.
  *
  * An overloaded shared service affects all groups alike, so an outlier says nothing about the right concurrency, and
- * `Tuner` ignores its calls.
+ * `Tuner`, which implements the `adaptive()` concurrency, ignores the outlier's calls.
  */
 import { Sample } from './sample.ts'
 

@@ -1,6 +1,7 @@
 /**
- * Accumulates statistics over a set of calls for `Tuner`: counts, mean duration and variance. Only successful calls are
- * timed, because fast rejections would otherwise make an overloaded service look fast.
+ * Accumulates statistics over a set of calls (counts, mean duration and variance) for `Tuner`, which implements the
+ * `adaptive()` concurrency. Only successful calls are timed, because fast rejections would otherwise make an overloaded
+ * service look fast.
  */
 
 /** Added to each duration to avoid dividing by zero, because in virtual time a call can take 0 ms. */

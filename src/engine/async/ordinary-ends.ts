@@ -1,9 +1,11 @@
 /**
- * Keeps expected errors from crashing the process: those with which a source or a watcher ends when it is aborted or
- * closed. RxJS rethrows an error as uncaught if the subscriber has no `error` callback, so `ignoringOrdinaryEnds` adds
- * a callback that swallows the errors marked by `asOrdinaryEnd`.
+ * Keeps the expected errors of a shutdown from crashing the process. A queue's source, or a watcher of a message's
+ * status, ends with such an error when it is aborted or closed.
  *
- * The flow still ends with an error, because completing would tell operators and callbacks that the work is done.
+ * RxJS rethrows an error as uncaught if the subscriber has no `error` callback. So `asOrdinaryEnd` flags an error as
+ * expected, and `ignoringOrdinaryEnds` adds an `error` callback that swallows flagged errors.
+ *
+ * The Observable still ends with an error, because completing would tell operators and callbacks that the work is done.
  */
 import type { Observer } from 'rxjs'
 

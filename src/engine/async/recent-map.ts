@@ -1,6 +1,7 @@
 /**
- * A `Map` with a bounded size, for state about keys or messages. Another worker may finish those messages, in which
- * case this process never deletes their entries, and a plain `Map` would grow for ever.
+ * A `Map` with a bounded size, for what a worker remembers about individual messages or keys. The worker cannot always
+ * delete such an entry, because another worker may be the one that finishes the message. A plain `Map` would therefore
+ * grow for ever.
  */
 
 const MAX_ENTRIES = 10_000

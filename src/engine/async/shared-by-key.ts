@@ -1,6 +1,7 @@
 /**
  * Shares one reference-counted object per key. The first `join` of a key opens the object, and the last `leave` closes
- * it. Status watches, workflow streams and the HTTP server use it to share one resource among their clients.
+ * it. For example, all `queue.watch()` calls for one message id share one object that reads the status. Workflow
+ * streams and the HTTP server use it too.
  */
 
 interface Shared<T> {

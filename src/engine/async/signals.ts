@@ -1,8 +1,8 @@
 /**
- * Adds one native listener to each abort signal, however many waits depend on it.
+ * Lets any number of callbacks wait for an `AbortSignal` through a single native event listener.
  *
- * An application may pass one signal to thousands of waits. With a listener for each, Node warns from the eleventh, and
- * removing one gets slow.
+ * An application may pass one signal to thousands of pending calls. If each call added its own listener, Node would
+ * warn of a leak from the eleventh on, and removing a listener would get slow.
  */
 
 import { CancelledError } from '../../contract/errors/errors.ts'

@@ -1,4 +1,7 @@
-/** An array helper, which steps use to remove some deliveries from a batch. */
+/**
+ * Provides `without`, which returns a copy of an array that lacks the given elements. The engine uses it to remove some
+ * deliveries from a batch.
+ */
 
 export function without<T>(all: readonly T[], some: readonly T[]): readonly T[] {
   const excluded = new Set(some)

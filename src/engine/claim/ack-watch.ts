@@ -1,9 +1,11 @@
 /**
- * Tracks one `ackWithin()` until the user's SQL transaction has committed or rolled back. `delivery/own-transaction.ts`
- * creates it. Each ack has its own state, because a rollback to a savepoint undoes only some acks. The acks of one
- * transaction share a `TransactionWatch`, which polls their states.
+ * Tracks one call of `delivery.ackWithin()`, which acks a message inside the user's SQL transaction, until that
+ * transaction has committed or rolled back. `delivery/own-transaction.ts` creates an `AckWatch` for each call.
  *
- *     open ──▶ committed, rolled-back, or stale (the claim has ended in another way)
+ * Each ack has its own state, because a rollback to a savepoint undoes only some acks of a transaction. The acks of one
+ * transaction share a `TransactionWatch`, which polls the database for their states.
+ *
+ *   open ──▶ committed, rolled-back, or stale (the claim has ended in another way)
  */
 
 import type { Settlement } from '../../contract/api/delivery.ts'

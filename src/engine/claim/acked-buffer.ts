@@ -1,6 +1,9 @@
 /**
- * Counts the messages that are already acked (for example by `autoAck`), but still wait inside an RxJS operator.
- * `border/rxjs/acked-counts.ts` creates the counters. `SettledWork` waits for them, and warns if a shutdown drops any.
+ * Counts the messages that are already acked (for example by `autoAck`), but still wait inside an RxJS operator. The
+ * store will not redeliver them, so they are lost if they never reach their handler.
+ *
+ * `border/rxjs/acked-counts.ts` creates the counters. When the consumer stops, `SettledWork` waits for the counted
+ * messages, and warns if a shutdown drops any.
  */
 
 import type { Subscription } from 'rxjs'

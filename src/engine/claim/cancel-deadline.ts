@@ -1,6 +1,8 @@
 /**
- * Tracks the deadline of a shutdown: its start, plus `drainMs`, plus `graceMs`. `SettledWork` uses it to abort the work
- * that still runs for settled messages.
+ * Tracks the deadline of a consumer's shutdown: the time at which the shutdown began, plus `drainMs`, plus `graceMs`.
+ *
+ * A handler can still be running although its message is already acked, as with `autoAck`. `SettledWork` aborts such
+ * handlers at this deadline.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 

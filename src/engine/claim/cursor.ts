@@ -1,9 +1,13 @@
 /**
- * Holds the resumable progress of one claimed message: the last value of `delivery.advance()`, and the finished parts
- * of each resumable split. `Lease` owns it.
+ * Holds the *cursor* of one claimed message: progress that is stored with the message, so that a later delivery can
+ * resume the job. `Lease` owns it.
  *
- * The cursor is encoded only when a renewal or a settlement sends it to the store, because encoding it after each part
- * would cost more than processing the part.
+ * A cursor holds the last value that the handler passed to `delivery.advance()`. If an operator such as
+ * `flatMapPayload` with `resumable` has split the message into parts (for example, a file into rows), the cursor also
+ * records which parts have finished.
+ *
+ * The cursor is encoded only when it is sent to the store, with a lease renewal or when the message is settled.
+ * Encoding it after each part would cost more than processing the part.
  */
 
 import type { Claim, NewCursor } from '../../contract/driver/driver.ts'

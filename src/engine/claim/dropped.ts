@@ -1,6 +1,9 @@
 /**
- * Warns that acked messages were dropped before they reached their handler. `SettledWork` calls it. One shutdown can
- * drop messages in several operators and consumers, so their counts are combined into one warning per queue.
+ * Warns that messages were lost: they were already acked, for example by `autoAck`, and were then dropped before they
+ * reached their handler. `SettledWork` calls it.
+ *
+ * One shutdown can drop messages in several operators and consumers, so their counts are combined into one warning per
+ * queue.
  */
 import type { Problem } from '../observe/causes/index.ts'
 import type { Reporter } from '../observe/reporter.ts'

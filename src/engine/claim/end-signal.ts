@@ -1,9 +1,12 @@
 /**
- * Provides a signal that aborts when a claim is over. It cancels the store reads that prepare a settlement, for example
- * for a forward or a workflow run.
+ * Provides an `AbortSignal` that aborts when this worker's claim on a message is over, because the message was settled
+ * or its lease was lost.
  *
- * `delivery.signal` is not suitable, because it aborts at the start of the grace period, when a handler may still
- * settle.
+ * Some acks must first read from the store. For example, `delivery.forward()` loads the settings of the target queue.
+ * This signal cancels such reads once they are pointless.
+ *
+ * `delivery.signal` is not suitable. It aborts when the handler's grace period (`graceMs`) starts, and the handler may
+ * still ack during that period.
  */
 
 import { CancelledError } from '../../contract/errors/errors.ts'

@@ -1,7 +1,8 @@
 /**
- * Tracks the worker's retry limits, `attempts` and `forMs`, for one claim. `forMs` counts from a message's first
- * failure, which may have been in an earlier delivery. So `StoreClaim` saves that time with the message in a *retry
- * mark*, which this file builds and reads.
+ * Tracks the worker's retry limits, `attempts` and `forMs`, for one claimed message. `forMs` limits how long the
+ * message is retried. It counts from a message's first failure, which may have been in an earlier delivery. So when the
+ * message returns to the queue, that time is stored with it, in a record called the *retry mark*. This file builds and
+ * reads that record for `StoreClaim`.
  */
 
 import type { RetryOptions } from '../../contract/api/handler.ts'

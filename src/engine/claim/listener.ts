@@ -1,9 +1,10 @@
 /**
- * A removable callback, which steps use to react to the end of a claim without leaking memory.
+ * A callback that can be removed again. Operators use it to react when a claimed message is settled or lost, without
+ * leaking memory.
  *
- * A promise keeps its callbacks until it settles, and a closure keeps alive all variables that it shares with
- * neighbouring closures. So a plain `then` on the end of a claim would keep each earlier step's payload in memory until
- * the ack.
+ * A plain `claim.whenOver().then(callback)` would leak. A promise keeps its callbacks until it settles, and a callback
+ * keeps alive the variables of its enclosing function, such as a payload. So every intermediate payload of a pipeline
+ * would stay in memory until the message is acked.
  */
 import type { HeldClaim } from './held-claim.ts'
 export class Listener<A = void> {

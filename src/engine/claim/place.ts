@@ -1,6 +1,7 @@
 /**
- * Finds where in a pipeline a claim is: its key, its step, and its part indexes. Failure events, stored failure reasons
- * and traces use this to say where a message has failed.
+ * Describes where a message has failed: its `key`, the name of the handler or stage that was working on it, and the
+ * index of the failed part if an operator such as `flatMapPayload` has split the message into parts. Failure events,
+ * stored failure reasons and traces use this information.
  */
 import type { Failure } from '../../contract/monitoring/events.ts'
 import { describePlace } from '../observe/causes/describe.ts'

@@ -1,7 +1,9 @@
 /**
- * Refuses a flow in which two handlers work on one message. The first would ack, and a failure of the second would then lose the message.
+ * Detects an invalid pipeline in which two handlers work on the same message. The first handler would ack the message,
+ * so a failure in the second could not be retried.
  *
- * A refusal ends the flow at the next call of any of its handlers, and releases the messages of that call.
+ * This file records a `PipelineError` for the consumer. The next time that any handler of the pipeline is about to be
+ * called, its messages are released, and the pipeline fails with that error.
  */
 import { PipelineError } from '../../contract/errors/errors.ts'
 import type { Reporter } from '../observe/reporter.ts'

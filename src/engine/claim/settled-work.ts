@@ -1,15 +1,17 @@
 /**
- * Tracks the work that continues after its message was settled, as under `autoAck`, and decides when to abort it. Such
- * a message may never be redelivered, so its work has different rules, which `docs/contributing/guarantees.md` states:
+ * Tracks handlers and other user code that still run after their message was acked or otherwise settled, as under
+ * `autoAck`, and decides when to abort that work. Such a message may never be redelivered, so its work has different
+ * rules, which `docs/contributing/guarantees.md` states:
  *
  * - If the source simply ends, the work continues.
- * - After a *cancel*, the work has `drainMs + graceMs` to finish. Then it is aborted, no new work begins, and a warning
- *   counts the dropped messages.
+ * - If the consumer shuts down, or all RxJS subscriptions that have received the message are closed, the work has
+ *   `drainMs + graceMs` to finish. Then it is aborted, no new work begins, and a warning counts the dropped messages.
  *
- * A cancel is a shutdown of the consumer, or the end of all subscriptions that have received the message. So `take`
- * cancels nothing: it unsubscribes from the source, but the handler's operator stays subscribed.
+ * This file calls the second case a *cancel*. RxJS's `take` is not a cancel: it unsubscribes from the source, but the
+ * handler's operator stays subscribed.
  *
- * Each consumer has one `SettledWork`, which outlives it, because an operator may emit an acked message at any time.
+ * Each consumer has one `SettledWork`, which outlives the consumer, because an operator may emit an acked message at
+ * any time.
  */
 
 import { Subscription } from 'rxjs'

@@ -1,6 +1,6 @@
 /**
- * Tracks the remaining `ttlMs` of a claimed message during an outage or a `RetryAfter`. That time runs only while the
- * message waits, and pauses while it is being worked on.
+ * Tracks how much of its time to live (`ttlMs`) a claimed message has left while it waits for a service that is down,
+ * or that has asked for a pause (`RetryAfter`). Only waiting uses up the time to live. Working on the message does not.
  *
  * For example, an import with a `ttlMs` of one minute gets a 503 after 75 s of work. It may then still wait for the
  * whole minute. The store cannot distinguish work from waiting inside the worker, so `StoreClaim` measures the work

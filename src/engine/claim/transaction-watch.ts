@@ -1,6 +1,6 @@
 /**
- * Polls the store to learn whether a user's transaction with `ackWithin()` calls has committed or rolled back, because
- * no database client reports that. `AckWatch` uses it.
+ * Polls the database to learn whether the user's SQL transaction, in which `delivery.ackWithin()` has acked messages,
+ * has committed or rolled back. No database client notifies Millrace of that. `AckWatch` uses this class.
  *
  * All acks of one transaction share one timer and one store call. With one call per ack, a batch would exhaust the
  * connection pool, and the store would appear to be down.

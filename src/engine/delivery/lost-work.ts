@@ -1,14 +1,20 @@
 /**
- * Predicates that say how much finished work a release would discard. A released message restarts its pipeline, so code
- * that handles an outage, a cooldown or a retry checks them before it releases a message.
+ * Predicates that say how much finished work would be lost if a message were released, that is, returned to its queue.
+ * A released message starts its pipeline again from the beginning. So the code that handles an outage, a `RetryAfter`
+ * or a retry checks these predicates before it releases a message.
  *
- * A claim has two counters. `stagesPassed` counts its finished stages. A message that has passed a stage keeps its claim
- * while it waits for a concurrency slot, and continues during `drainMs`. `callsPassed` also counts async functions
- * without slots, because repeating them uses a service's quota too. So after an async `filter`, a shutdown releases a
- * waiting message immediately, but an outage may keep that message in its slot.
+ * A claim has two counters. `stagesPassed` counts its finished *stages*: transforming operators with their own
+ * concurrency, such as `mapPayload(f, { concurrency })`. A message that has passed a stage keeps its claim while it
+ * waits for a concurrency slot, and continues during a shutdown's `drainMs`. `callsPassed` also counts async functions
+ * without their own concurrency, such as a `filter`, because repeating them uses a service's quota too. So after an
+ * async `filter`, a shutdown releases a waiting message immediately, but an outage may keep that message in its slot.
  *
- * A part has its own counts, in which its split is the first stage. The table gives the answers during a call, unless the row says
- * "waiting". `test/engine/delivery/lost-work.test.ts` tests each row.
+ * An operator such as `flatMapPayload` *splits* a message into *parts*, for example a file into rows. A part has its
+ * own counters, in which the split counts as the first stage. With the option `resumable`, the finished parts are
+ * stored in the message's *cursor*.
+ *
+ * The table gives the answers during a call, unless the row says "waiting". `test/engine/delivery/lost-work.test.ts`
+ * tests each row.
  *
  * | the delivery              | stagesPassed | callsPassed | isFresh | repeatsStages | wouldRepeatParts | cursorKeepsParts | isUntouched |
  * |---------------------------|--------------|-------------|---------|---------------|------------------|------------------|-------------|

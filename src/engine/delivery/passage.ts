@@ -1,7 +1,7 @@
 /**
- * Defines `Passage`, the state that operators attach to a delivery on its way to the handler: failure policies, a
- * call's timeout, rate-limit charges, or an earlier failure. Each `DeliveryHandle` has one, and operators extend it
- * with `with()`.
+ * Defines `Passage`, the state that operators attach to a delivery on its way to the handler: failure policies such as
+ * `retryLater`, the timeout of the current call, the call's cost under each `rateLimit`, or an error that an upstream
+ * operator has caught. Each delivery has one `Passage`, and operators extend it with `with()`.
  */
 
 import { neverPrint } from '../../contract/text/printing.ts'

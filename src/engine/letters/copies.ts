@@ -1,6 +1,7 @@
 /**
- * Enqueues messages into another queue, when a forward or a move cannot do that atomically with its ack. `forward.ts`
- * and `toQueue` call it. Messages from the same tick, such as the members of a batch, share one store call.
+ * Enqueues the copy of a message into another queue, for a forward or a move that cannot be done atomically with the
+ * ack of the original, for example between two backends. `forward.ts` and `toQueue` call it. Copies from the same tick,
+ * such as those of one batch, share one store call.
  */
 import type { EnqueueStatus, NewMessage } from '../../contract/driver/driver.ts'
 import { BackendUnavailableError } from '../../contract/errors/errors.ts'

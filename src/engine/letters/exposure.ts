@@ -1,7 +1,9 @@
 /**
  * Prevents an encrypted payload from being stored as plain JSON by accident. That would happen if a queue with a custom
- * codec moved messages, by `deadLetter({ to })` or `setAside`, to a queue that has no `codec` option. The check runs
- * when a consumer starts, and again before each move.
+ * (for example, encrypting) codec moved payloads to a queue that has no `codec` option. Two features move payloads
+ * automatically: `deadLetter({ to })`, and `setAside`, which moves the bad rows of a message.
+ *
+ * The check runs when a consumer starts, and again before each move.
  */
 import { ownCodec } from '../../contract/codecs/codec.ts'
 import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'

@@ -1,10 +1,11 @@
 /**
- * Records which codec wrote the bytes of a routed dead letter, in a header called its *mark*, and uses the mark to
- * convert the bytes back when the dead letter returns to its original queue.
+ * Tracks the encoding of a dead letter that `deadLetter({ to })` has moved to a queue with a different codec. A message
+ * header, called the *mark*, records which codec wrote the bytes. When the dead letter returns to its original queue,
+ * the mark says whether the bytes must be converted back.
  *
- * For example, a custom codec writes `{ value, dates }`, and the dead-letter queue uses `json()`, which rejects a
- * `Date`. The dead letter then keeps its original bytes. Those are valid JSON too, so only the mark shows that they
- * were not converted.
+ * For example, the original queue's custom codec writes `{ value, dates }`, and the dead-letter queue uses `json()`,
+ * which rejects a `Date`. The dead letter then keeps its original bytes. Those are valid JSON too, so only the mark
+ * shows that they were not converted.
  */
 import { type AsyncCodec, isStandIn, json, storedJson } from '../../contract/codecs/codec.ts'
 import { asBytes, decodeBy, encodeBy, unlessRefused } from '../../contract/codecs/codec-calls.ts'

@@ -1,6 +1,7 @@
 /**
- * Chooses the form in which a payload is stored when its message moves to another queue: the schema's output, the
- * schema's input, or the raw stored bytes. `forward.ts` uses it for routed dead letters, and `toQueue` for forwards.
+ * Chooses the form in which a payload is stored when its message moves to another queue: the value after the source
+ * queue's `schema` has converted it (the schema's output), the value before that (the schema's input), or the raw
+ * stored bytes. `deadLetter({ to })` uses it through `forward.ts`, and `toQueue` uses it too.
  *
  * A dead letter is built from the stored bytes whenever possible, because the failed handler may have mutated its
  * payload.

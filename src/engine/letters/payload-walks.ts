@@ -1,6 +1,6 @@
 /**
- * Compares two payloads field by field, to find out whether a codec, a schema or a repair has changed a dead letter's
- * payload. The traversals are iterative, because a deeply nested payload would overflow the stack.
+ * Compares two payloads field by field, to find out whether a codec, a schema or a user's correction has changed a dead
+ * letter's payload. The traversals are iterative, because a deeply nested payload would overflow the stack.
  */
 import { isDeepStrictEqual } from 'node:util'
 

@@ -1,7 +1,7 @@
 /**
- * Rejects a repaired dead letter that the queue's schema would convert twice. That happens if the repair starts from
- * the schema's output, because the queue expects the schema's input. Every way of sending a repaired dead letter back
- * calls this check.
+ * Checks the corrected ("repaired") payload with which a user requeues a dead letter, and rejects it if the queue's
+ * schema would convert a value twice. That happens if the user has edited the payload as the handler saw it, after the
+ * schema's conversion, because the queue applies its schema again at the next delivery.
  *
  * For example, a schema turns 25 euros into 2,500 cents, and sending 2,500 back would turn it into 250,000. A caller
  * who really means 2,500 euros uses the `repair` option.

@@ -1,6 +1,6 @@
 /**
- * Maps an event or a failure to the warning that it should trigger: a `Problem`, which is a cause from `causes/` with
- * its facts. `Warnings` and `Reporter` call it.
+ * Decides which warning an event of `source.events`, or a failed call, should trigger. The result is a `Problem`: the
+ * name of a warning text in `causes/`, plus the values to fill into that text. `Warnings` and `Reporter` call it.
  */
 import type { Failure, OwnEvent } from '../../contract/monitoring/events.ts'
 import type { Problem } from './causes/index.ts'

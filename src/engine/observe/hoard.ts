@@ -1,7 +1,7 @@
 /**
  * Types and thresholds for a *hoard*: a backlog that is buffered inside one worker, where other workers cannot claim
- * it. Operators that buffer messages detect hoards, and `Meter` puts the largest into the report. There is no warning,
- * because a hoard is harmless if only one worker runs.
+ * it. Operators that buffer messages detect hoards, and the largest appears in the pipeline's performance report
+ * (`onReport`). There is no warning, because a hoard is harmless if only one worker runs.
  */
 
 import type { HoardReport } from '../../contract/monitoring/report.ts'

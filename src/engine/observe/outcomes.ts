@@ -1,7 +1,9 @@
 /**
- * Counts the successes, failures and `RetryAfter`s of one step's calls, and tracks their durations and outages. Each
- * `Meter` has an `Outcomes`, whose figures let a report say whether failures or an overloaded service limit the
- * pipeline.
+ * Counts how the calls of one handler or stage end: with a success, a failure or a `RetryAfter`. It also tracks how
+ * long the calls take, and whether the called service is down.
+ *
+ * Each `Meter` has one `Outcomes`. With these figures, the performance report (`onReport`) can say whether failures or
+ * an overloaded service slow the pipeline down.
  */
 import type { Claim } from '../../contract/driver/driver.ts'
 import type { CallTimes, LatestWork, OutageReport, StepCounts, StepDetails } from '../../contract/monitoring/report.ts'

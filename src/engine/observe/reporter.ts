@@ -1,6 +1,7 @@
 /**
- * Each consumer has one `Reporter`, to which its claims and steps report what happens. It counts how messages are
- * settled for the `Summary`, emits `source.events`, calls `onFailure`, and forwards problems to `Warnings`.
+ * Defines `Reporter`, through which the engine announces what happens to the messages of one consumer. It counts acks,
+ * requeues and dead letters for the `Summary` that a sink returns. It also emits `source.events`, calls the user's
+ * `onFailure`, and passes problems to `Warnings`.
  */
 import type { LeaseLostError } from '../../contract/errors/errors.ts'
 import {

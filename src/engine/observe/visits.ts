@@ -1,6 +1,7 @@
 /**
- * Detects when a step is called again for a message or a part that it has already processed. `step/counted-call.ts`
- * uses it, so that a report can show how much of a step's work is repeated.
+ * Detects when a handler or a stage is called again for a message, or for a row of a split message, that it has already
+ * processed in an earlier delivery. `step/counted-call.ts` uses it, so that the performance report (`onReport`) can
+ * show how much work is repeated.
  */
 import type { Claim } from '../../contract/driver/driver.ts'
 

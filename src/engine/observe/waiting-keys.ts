@@ -1,6 +1,7 @@
 /**
- * Finds the keys with the most waiting messages in a step, for `Meter` and `reports/sum.ts`. A report lists only the
- * top few, so that it stays small when stored.
+ * Finds the message keys (such as tenants) that have the most messages waiting inside an operator, for the performance
+ * report (`onReport`). `Meter` and `reports/sum.ts` call it. A report lists only the top few keys, so that it stays
+ * small when stored.
  */
 import type { StepDetails } from '../../contract/monitoring/report.ts'
 import { shortened } from '../../contract/text/safe-text.ts'

@@ -1,6 +1,6 @@
 /**
- * Builds the warnings of one `Queue` object from the texts in `causes/`, and passes them to `onWarning`. Each cause is
- * throttled separately to one warning a minute, so that a frequent cause cannot hide a rare one.
+ * Builds the warnings of one `Queue` object from the texts in `causes/`, and passes them to `onWarning`. Each kind of
+ * warning (a *cause*) is throttled separately to once a minute, so that a frequent warning cannot hide a rare one.
  */
 
 import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.ts'

@@ -1,9 +1,10 @@
 /**
- * Finds a pipeline's bottleneck from how its steps spend their time. `judgement.ts` calls it for each report.
+ * Finds a pipeline's bottleneck from how its steps (sources, stages, handlers and limiting operators) spend their time.
+ * `judgement.ts` calls it for each periodic performance report.
  *
  * A step's *load* is the share of its time in which it works or waits for a limit. The slowest step has a load near 1:
- * the steps before it are held up, and those after it wait for input. If no step has such a load, messages arrive too
- * slowly: the queue is empty or holds them back, or the steps wait for the store.
+ * the steps before it are blocked by backpressure, and those after it wait for input. If no step has such a load,
+ * messages arrive too slowly: the queue is empty or its limits withhold messages, or the steps wait for the store.
  */
 import { describeName } from '../../contract/text/safe-text.ts'
 import {

@@ -1,6 +1,7 @@
 /**
- * Classifies a step as healthy, partly failing, entirely failing, or in an outage. The mass-failure warning of
- * `runWorker`, the reports and the diagnosis all use this one classification, so that they agree.
+ * Classifies a handler or a stage by its recent calls: healthy, partly failing, entirely failing, or waiting for a
+ * service that is down. `runWorker`'s warning that all calls fail, the performance reports and `queue.diagnose()` all
+ * use this one classification, so that they agree.
  */
 import type { StepDetails } from '../../contract/monitoring/report.ts'
 import { NOTABLE } from './readings.ts'

@@ -1,6 +1,7 @@
 /**
- * Completes a report by finding its bottleneck and its advice. It reads only plain data, so it works both for one
- * worker (`flow-meters.ts`) and for the sum of several (`diagnosis/pipelines.ts`). The files involved, in order:
+ * Takes the measurements of a pipeline's performance report (`onReport`), and adds the bottleneck and advice on how to
+ * remove it. It reads only plain data, so it works both for one worker (`flow-meters.ts`) and for the sum of several
+ * (`diagnosis/pipelines.ts`). The files involved, in order:
  *
  *   flow-meters.ts   reads the meter.ts of each step, which counts calls in outcomes.ts
  *   sum.ts           adds up the figures of several workers

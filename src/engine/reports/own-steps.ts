@@ -1,7 +1,9 @@
 /**
- * Selects the steps that `report-publisher.ts` stores in each queue's report. For a `merge` of many queues, each queue
- * gets only the steps that its own messages pass. Otherwise the total size would grow with the square of the number of
- * queues.
+ * Selects which steps of a pipeline go into the performance report that `report-publisher.ts` stores for each queue
+ * that the pipeline reads.
+ *
+ * Usually each queue gets all steps. But if a `merge` reads many queues, each queue gets only the steps that its own
+ * messages pass. Otherwise each of N queues would store the figures of all N sources.
  */
 import type { StepDetails, StepReport } from '../../contract/monitoring/report.ts'
 import type { Figures } from './judgement.ts'

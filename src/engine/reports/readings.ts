@@ -1,6 +1,7 @@
 /**
- * Defines `Reading`, the figures of one step in a report, and `Finding`, a candidate bottleneck. It also has the
- * derived measures, such as a step's load, that `bottleneck.ts`, `troubles.ts`, `doubts.ts` and `remedies.ts` share.
+ * Defines `Reading`, the measurements of one pipeline step in a performance report, and `Finding`, a candidate
+ * bottleneck. It also has the derived measures, such as the share of time for which a step is busy (its *load*), that
+ * `bottleneck.ts`, `troubles.ts`, `doubts.ts` and `remedies.ts` share.
  */
 import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
 import { describeName, stepTitle } from '../../contract/text/safe-text.ts'

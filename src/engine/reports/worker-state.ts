@@ -1,6 +1,7 @@
 /**
- * The health and the settings that a worker stores with its report. `report-publisher.ts` writes them, and the
- * diagnosis reads them to identify a broken worker, and to avoid recommending a setting that is already in use.
+ * Defines what a worker stores about itself with its performance report: whether its calls are failing, and which
+ * options it uses. `report-publisher.ts` writes this state. `queue.diagnose()` reads it to identify a broken worker,
+ * and to avoid recommending an option that is already in use.
  */
 import { FEW_FAILURES } from './health.ts'
 

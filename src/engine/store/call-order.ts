@@ -3,11 +3,11 @@
  * await them. `OpenQueue` owns one `CallOrder`.
  *
  * A call starts immediately, unless it or an earlier call must wait: for the queue's settings, for an async schema, or
- * for an exclusive call (`alone`). Once calls have started, `ordered-calls.ts` keeps them in order. A running consumer
- * bypasses this class, so nothing delays its claims, renewals and settlements.
+ * for a call that must run alone, such as `pause()`. Once calls have started, `ordered-calls.ts` keeps them in order. A
+ * running consumer bypasses this class, so nothing delays its claims, lease renewals and acks.
  *
- * A *search* is a call that scans for one key's messages, and may take seconds. `overtaking.ts` decides which later
- * calls may start meanwhile.
+ * A *search* is a call that scans the queue for one key's messages, such as `purge({ key })`, and may take seconds.
+ * `overtaking.ts` decides which later calls may start meanwhile.
  */
 
 import { BackendUnavailableError } from '../../contract/errors/errors.ts'

@@ -1,6 +1,7 @@
 /**
- * Coordinates the closing of related queues: all queues of a backend, or the groups of a topic. All their consumers
- * stop before any queue closes, because a handler that is still finishing may use any of those queues.
+ * Coordinates the closing of related queues: all queues of a backend, or all queues that subscribe to a topic (its
+ * groups). All their consumers stop before any queue closes, because a handler that is still finishing may use any of
+ * those queues.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import { WeakList } from './weak-list.ts'

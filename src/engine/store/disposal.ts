@@ -1,9 +1,12 @@
 /**
- * Keeps the error of an `await using` block from being hidden by the `ClosedError` of a worker started in that block.
+ * Keeps the real error of an `await using` block from being hidden by a worker's `ClosedError`.
  *
- * The block rethrows its error only after its queues have closed. Closing rejects the worker's promise, which the block
- * never got to await, and that unhandled rejection would end the process first. So the sink waits for `disposalsBehind`
- * before it rejects.
+ * Suppose that the block opens a queue, starts a worker, and throws before it awaits the worker. JavaScript first
+ * closes the queue, and only then rethrows the block's error. But closing the queue rejects the worker's promise, and
+ * that unhandled rejection would end the process before the real error appears.
+ *
+ * So the worker delays its rejection until the block has closed its queues. `disposalsBehind` returns the promises that
+ * it must wait for.
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import type { Clock } from '../../contract/runtime/clock.ts'

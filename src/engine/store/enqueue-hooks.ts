@@ -1,8 +1,8 @@
 /**
  * Runs the `enqueue` middleware of a queue, for every way of storing a message: enqueues, forwards and transactions.
  *
- * Middleware may change only headers. So each caller encodes its payloads as it would without middleware, and then
- * applies the resulting headers.
+ * Middleware may change only headers. So the calling code encodes its payloads as it would without middleware, and then
+ * copies the middleware's headers onto the encoded messages.
  */
 
 import type { Enqueued, Entry } from '../../contract/api/entry.ts'

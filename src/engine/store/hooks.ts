@@ -1,5 +1,6 @@
 /**
- * Groups the middleware of one `Queue` object by what it wraps, so that each caller gets only its own list:
+ * Sorts the `middleware` option of one `Queue` object into one list for each kind of hook, such as `enqueue` and
+ * `work`. These files run the hooks:
  *
  *   enqueue-hooks.ts        passes entries through `enqueue`
  *   ../step/work-hooks.ts   runs a handler inside `work`

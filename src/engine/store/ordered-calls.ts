@@ -4,9 +4,9 @@
  *
  *     flowing ──a try fails or stays silent──▶ stalled ──the first change is answered──▶ flowing
  *
- * While flowing, each change is sent immediately. Its token names the previous change, so that the store does not let
- * it overtake a lost one. While stalled, only the first change is retried. Once that is answered, all others are sent
- * again.
+ * While flowing, each change is sent immediately. Its request includes the sequence number of the previous change, so
+ * the store can refuse it if the previous request was lost. While stalled, only the oldest pending change is retried.
+ * Once the store has answered that change, all others are sent again.
  */
 import { waitAtMost } from '../../contract/runtime/clock.ts'
 import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.ts'

@@ -1,9 +1,10 @@
 /**
- * Decides which calls may overtake a slow *search*: a call that scans for one key's messages. `call-order.ts` uses it.
+ * Decides which later calls on a `Queue` object may start while a slow *search* is running. A search is a call that
+ * scans the queue for one key's messages. `call-order.ts`, which otherwise keeps all calls in order, uses this class.
  *
  * For example, `purge({ key: 'a' })` scans a long queue for seconds. An enqueue for key `b` need not wait. A batch for
- * `a` and `b` must wait, or the purge would delete part of it. From then on, later calls for `b` wait too, so that key
- * `b` keeps its order.
+ * `a` and `b` must wait, or the purge could delete some of its messages. From then on, later calls for `b` wait too, so
+ * that key `b` keeps its order.
  */
 
 /** The key and the id that a call affects. All messages without a key are treated as one key. */

@@ -2,9 +2,9 @@
  * Keeps the enqueues of one `Queue` object in order while they wait for capacity in a full queue (the `waitForRoom`
  * option).
  *
- * Enqueues with the same key run one at a time, because a later one could otherwise take the capacity that an earlier
- * one has just missed. A full key does not block other keys. While the whole queue is full, all enqueues wait in one
- * line, so that only one of them polls the store.
+ * Enqueues with the same key run one at a time, because a later one could otherwise take capacity that frees up between
+ * two polls of an earlier one. A key that has reached its own length limit does not block other keys. While the whole
+ * queue is full, all enqueues wait in one line, so that only one of them polls the store.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 import { cancelled, onAbort } from '../async/signals.ts'

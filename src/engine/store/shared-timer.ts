@@ -1,9 +1,10 @@
 /**
- * One timeout timer for all `StoreCall`s of a queue that are waiting for their first response.
+ * Provides one timer for the timeouts of all requests (`StoreCall`s) that a queue has sent to the store, instead of a
+ * timer for each request.
  *
- * Nearly every call is answered long before its timeout, and a native timer costs more than a call to the memory
- * backend. So the timer is set only for calls that outlast their tick. When it fires, the remaining calls get their own
- * timers.
+ * Nearly every request is answered long before its timeout, and a native timer costs more than a whole request to the
+ * memory backend. So the shared timer is set only if a request is still pending at the end of its tick. When the timer
+ * fires, each request that is still pending gets its own timer.
  */
 
 import { inBackground } from '../../contract/runtime/background.ts'

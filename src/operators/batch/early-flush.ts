@@ -1,10 +1,11 @@
 /**
- * Decides when `batches.ts` should emit partial batches before `withinMs`, because no more messages can arrive until
- * the buffered ones are settled.
+ * Decides when the `batch` operator (`batches.ts`) should emit partial batches before `withinMs`. It does so when no
+ * more messages can arrive until the buffered ones are acked, for example because of the queue's `maxClaimed`.
  *
- * On a queue with `perKey`, that is only a guess. The store reports that some key is blocked, but not which key, and
- * that key may be paused or in flight in another worker. So each early flush is treated as an experiment, called a
- * probe. If it unblocks no message, the next early flush waits longer, up to `withinMs`.
+ * On a queue with a per-key concurrency limit (`perKey`), that is only a guess. The store reports that some key is
+ * blocked, but not which key, and that key may be paused or in flight in another worker. So each early batch is an
+ * experiment, which this file calls a *probe*. If no blocked message arrives as a result, the next early batch waits
+ * longer, up to `withinMs`.
  */
 
 import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'

@@ -1,6 +1,6 @@
 /**
- * Calls the user's `by` and `bytesOf` functions for `batches.ts`, to get the key and the size of each delivery. If one
- * of them throws, only that delivery fails.
+ * Calls the user's `by` and `bytesOf` functions for the `batch` operator (`batches.ts`), to get the key and the size of
+ * each delivery. If one of those functions throws, only that delivery fails.
  */
 
 import type { Delivery } from '../../contract/api/delivery.ts'

@@ -1,7 +1,10 @@
 /**
- * Implements one subscription of the `bulkhead` operator (`../bulkhead.ts`). It inherits the per-key concurrency limit
- * from `KeyQueues`, and adds a bound on the buffered deliveries. Unlike `oneAtATime`, it guarantees no order, so
- * releasing or retrying one message does not affect the others.
+ * Implements one subscription of the `bulkhead` operator (`../bulkhead.ts`), which limits how many messages of each key
+ * are processed at once. The base class `KeyQueues` enforces that limit. This class bounds the buffer of deliveries
+ * that wait for their key.
+ *
+ * Unlike `oneAtATime`, `bulkhead` does not restore the order of a key, so releasing or retrying one message does not
+ * affect the others.
  */
 
 import type { BaseFlow } from '../../engine/border/flow.ts'

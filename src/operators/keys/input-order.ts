@@ -1,14 +1,17 @@
 /**
- * Preserves the order of each key through an async `filter`, or an async `mapPayload` without options, upstream of
- * `oneAtATime`. `transform/transform.ts` uses `InputOrder`, and `key-sequencer.ts` owns the `EarlyResults`.
+ * Keeps the messages of each key in order while they pass an async `filter`, or an async `mapPayload` without options,
+ * on their way to `oneAtATime`. `transform/transform.ts` uses `InputOrder`, and `key-sequencer.ts` owns the
+ * `EarlyResults`.
  *
- * Calls of such a function run concurrently, so a fast result has to wait for the earlier calls of its key. While it
- * waits, it counts towards the `lookAhead` buffer of `oneAtATime` and no longer as a pending request. A slow call
- * therefore does not keep other keys from the concurrency slots. If the claim of a waiting result ends, the result is
- * still passed on, to resolve its `next()` call. Otherwise more calls would run than there are slots.
+ * Calls of such a function run concurrently, so a result that is ready early has to wait for the earlier calls of its
+ * key. A waiting result counts towards the `lookAhead` buffer of `oneAtATime`, which can therefore request another
+ * message. So one slow call does not keep other keys from the concurrency slots.
  *
- * Keeping this order must not delay other keys. So a result may overtake earlier calls if its key cannot be predicted,
- * or if it overfills the buffer or blocks a stage's slot for too long. `overtaking.ts` then warns.
+ * If a waiting message is released or lost, its result is still passed on, to resolve the pending `next()` call.
+ * Otherwise more calls would run than there are slots.
+ *
+ * Keeping this order must not delay other keys. So a result may overtake earlier calls if its key is not known yet, or
+ * if it has overfilled the buffer or blocked a downstream concurrency slot for too long. `overtaking.ts` then warns.
  */
 
 import { Alarm, type Clock } from '../../contract/runtime/clock.ts'

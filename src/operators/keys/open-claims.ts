@@ -1,7 +1,9 @@
 /**
- * Tracks the claim requests to the store that are still unanswered upstream of a `oneAtATime`. After a release,
- * `key-sequencer.ts` waits for them, because they may return later messages of the released key. The class registers as
- * a `ClaimThrottle` only to observe claims, and never limits them.
+ * Tracks the unanswered requests by which the sources upstream of a `oneAtATime` claim messages from the store.
+ *
+ * When a message is released back to its queue, such a request may still return a later message of the same key, which
+ * would then run first. So `key-sequencer.ts` waits for these requests after a release. The class implements
+ * `ClaimThrottle` only to observe the requests, and never limits them.
  */
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'
 import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'

@@ -2,9 +2,9 @@
  * Estimates how long the next message of one `merge` source has been waiting, for the `ageing` option. `merged.ts`
  * ranks the sources by it.
  *
- * A queue delivers in order of arrival, so its next message is no older than the last one claimed. Claiming messages
- * just to see their age would not help: the buffer of claimed messages would fill with low-priority messages, and leave
- * nothing to reorder.
+ * A queue delivers in order of arrival, so its next message is no older than the last one claimed, whose age therefore
+ * serves as the estimate. Claiming messages just to see their age would not help: the buffer of claimed messages would
+ * fill with low-priority messages, and leave nothing to reorder.
  */
 import { claimedAtOf } from '../../contract/runtime/clock.ts'
 import type { HeldClaim } from '../../engine/claim/held-claim.ts'

@@ -1,10 +1,11 @@
 /**
- * Tracks one source of a `merge`. It is the `ClaimThrottle` that lets the source claim only as many messages as
- * `merged.ts` has assigned it lanes (concurrency slots).
+ * Tracks one source of a `merge`. `merged.ts` assigns free lanes (concurrency slots) to the sources, and this class
+ * lets its source claim only as many messages as it has been assigned lanes.
  *
- * A source's claim loop sends one claim request at a time, and asks for lanes only between requests. It would therefore
- * miss every lane that becomes free while its request is in flight, whatever its weight. With `keepsTurns`, such an
- * "absent" loop keeps its position in the round-robin, and the lanes assigned to it wait for its return.
+ * A source sends one claim request to the store at a time, and asks for lanes only between two requests. So it would
+ * miss every lane that becomes free during a request, however high its weight. If the merge has weights or priorities
+ * (`keepsTurns`), a source with a backlog therefore keeps its position in the round-robin during a request, and lanes
+ * that are assigned to it stay free until the response arrives. This file calls such a source *absent*.
  */
 import type { Timer } from '../../contract/runtime/clock.ts'
 import type { Reader } from '../../engine/async/reader.ts'

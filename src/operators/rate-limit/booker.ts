@@ -1,10 +1,12 @@
 /**
- * Talks to the store for one key of a shared `rateLimit`. `shared-quota.ts` and `permits.ts` use it to send "wishes",
- * which are requests for a turn (a position in the even pacing) or a permit (capacity in the window). It tells them how
- * long to wait for the answer, or before asking again.
+ * Sends the store requests for one key of a `rateLimit` that several processes share. `shared-quota.ts` and
+ * `permits.ts` call it, and it tells them how long to wait before they try again.
  *
- * It asks only while a caller is waiting, so an idle worker holds no share of the limit. Reports of used permits and of
- * a new cooldown are piggybacked on the next request.
+ * A request is called a *wish*, and asks for one of two things. A *turn* is a time at which a message may pass the
+ * operator, and keeps the messages evenly spaced. A *permit* allows calls to start, and counts against the limit.
+ *
+ * Wishes are sent only while a message is waiting, so an idle worker holds no share of the limit. Each request also
+ * tells the store which permits were used, and whether a `RetryAfter` has started a pause.
  */
 import { type BookRequest, bookKeyOf, type Permit, type Wish } from '../../contract/driver/bookings.ts'
 import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-window.ts'

@@ -1,10 +1,11 @@
 /**
- * An adaptive semaphore that limits how many requests ("bookings") one shared `rateLimit` has in flight to its store,
- * across all its keys. `booker.ts` waits here, and `limit-store.ts` reports the response times.
+ * An adaptive semaphore that limits how many requests ("bookings") a `rateLimit` with a `backend` has in flight to that
+ * backend's store, across all its keys. `booker.ts` waits here, and `limit-store.ts` reports the response times.
  *
- * A late response is useless, because its permit has expired and the request has been sent again. So requests that the
- * store could not answer soon wait here instead. A distant store needs many concurrent requests and a busy store few,
- * so the limit adapts to the response time.
+ * Such a request asks for permission to start calls within a short period. A late response is useless, because that
+ * period is over and the request has been sent again. So requests that the store could not answer soon wait here
+ * instead. A distant store needs many concurrent requests and a busy store few, so the limit adapts to the response
+ * time.
  */
 
 /**

@@ -1,10 +1,11 @@
 /**
- * Obtains permits for one key of a shared `rateLimit`, for `shared-quota.ts`. A permit is the store's permission to
- * start calls of a certain total cost within a short period. This process holds one permit at a time, and reports how
- * much of it was used.
+ * Obtains permits for one key of a `rateLimit` that several processes share through a store, for `shared-quota.ts`. A
+ * permit is the store's permission to start calls of a certain total cost within a short period. This process holds one
+ * permit at a time, and reports how much of it was used.
  *
- * The clocks of the worker and the store need not agree, because the period is interpreted conservatively: its start is
- * counted from when the response arrived, and its end from when the request was sent.
+ * The clocks of the worker and the store need not agree, because the period is given in relative times, which are read
+ * conservatively. The wait until the period starts is counted from when the response arrived. The time until the period
+ * ends is counted from when the request was sent.
  */
 import type { Wish } from '../../contract/driver/bookings.ts'
 import type { Timer } from '../../contract/runtime/clock.ts'

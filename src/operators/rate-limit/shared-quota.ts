@@ -1,10 +1,10 @@
 /**
- * The quota for one key of a `rateLimit` with a `backend`, as seen by this process. `limit.ts` creates one for each
- * key. It obtains two kinds of grant from the store.
+ * Enforces the limit for one key of a `rateLimit` that several processes share through a `backend`. `limit.ts` creates
+ * one for each key. It obtains two kinds of grant from the store.
  *
- * A *turn* lets a value pass the operator. Turns only space the values evenly, so they may be booked ahead and used
- * late. A *permit* lets a call start, and enforces the limit. Permits are booked just in time and expire quickly, so a
- * frozen or dead worker can neither exceed the limit nor block it.
+ * A *turn* lets a delivery or a batch pass the operator. Turns only space the deliveries evenly, so they may be
+ * reserved ahead and used late. A *permit* lets a call of the handler start, and enforces the limit. Permits are
+ * reserved just in time and expire quickly, so a frozen or dead worker can neither exceed the limit nor block it.
  */
 import type { Wish } from '../../contract/driver/bookings.ts'
 import type { Quota } from '../../engine/step/rates/rate-charges.ts'

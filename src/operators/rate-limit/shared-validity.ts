@@ -1,10 +1,11 @@
 /**
- * Learns how long the permits of a shared `rateLimit` with `by` must stay valid. `permits.ts` reports each permit as
- * used or unused, and reads `ms` as the minimum validity beyond the round trip.
+ * Learns how long the *permits* of a `rateLimit` with `backend` and `by` must stay valid. A permit is the store's
+ * permission to start calls within a short period. `permits.ts` reports each permit as used or unused, and asks for new
+ * permits that last at least `ms` longer than a round trip.
  *
- * With `by`, a value first gets its permit, and then waits for a concurrency slot. If the permit expires meanwhile, the
- * call costs two more requests to the store. That wait is the same for all keys, and with many keys each has too few
- * calls to learn it, so the keys share one estimate.
+ * With `by`, a message first gets its permit, and then waits for a concurrency slot. If the permit expires meanwhile,
+ * the call costs two more requests to the store. All keys share one estimate, because the wait for a slot is the same
+ * for all of them, and a single key may have too few calls to learn from.
  */
 
 /** The maximum validity. With longer permits, calls could start long after another worker has begun a cooldown. */

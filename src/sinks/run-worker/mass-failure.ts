@@ -1,6 +1,6 @@
 /**
- * Warns when every call of a pipeline step fails, as after a bad deploy. `runWorker` checks this after each report,
- * unless the user has passed `onFailure`.
+ * Warns when every call of a pipeline step fails, as after a bad deploy. `runWorker` checks this after each of its
+ * periodic performance reports, unless the user has passed `onFailure`.
  *
  * The ordinary warning about a failed attempt is not enough: it appears at most once a minute, so it looks the same
  * whether one message fails or all of them do.

@@ -1,6 +1,7 @@
 /**
- * Warns when a call seems to hang in a step that has no `timeoutMs`. `runWorker` checks this after each report, because
- * it cannot choose a safe default timeout for the user.
+ * Warns when a call seems to hang in a handler or a stage that has no `timeoutMs`. Millrace cannot choose a safe
+ * default timeout for the user, so it warns instead. `runWorker` runs this check after each of its periodic performance
+ * reports.
  */
 import type { Scope } from '../../engine/source/scope.ts'
 

@@ -1,8 +1,10 @@
 /**
- * The core of every sink that `runAs` starts: reads a flow to its end, shuts it down when a signal aborts, and returns
- * a summary of all its consumers.
+ * The shared core of the sinks, which are the functions that run a pipeline, such as `run`, `drain` and `runWorker`. It
+ * reads the pipeline to its end, shuts it down when a signal aborts, and returns a summary of how many messages were
+ * acked, requeued and so on.
  *
- * It also passes the optional features, key isolation and performance reports, into the engine's `Scope`.
+ * It also sets up two optional features, `isolateKeys` and performance reports, and passes them to the operators
+ * through the `Scope`, the context of one running pipeline.
  */
 
 import { isAbortError } from 'abort-controller-x'

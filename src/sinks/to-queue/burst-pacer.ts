@@ -1,13 +1,14 @@
 /**
- * Decides how many parts `toQueue` stores in each request when the target queue has a `maxLength` or `maxBytes`, and
- * the flow does not wait for capacity (`waitForRoom`). `PartWriter` asks it before each request.
+ * Decides how many parts (rows of a message that `flatMapPayload` has split) `toQueue` stores in each request. It
+ * matters if the target queue has a `maxLength` or `maxBytes`, and the option `waitForRoom` is off. `PartWriter` asks
+ * it before each request.
  *
  * For example, a file has 600 rows, and the target holds 100 messages. The target's worker could keep up with rows that
  * arrive one by one, but a single request with 500 rows would overflow the queue. So each request, called a *burst*,
  * takes only the rows that fit.
  *
- * When no row fits, the writer waits for capacity. It waits at most as long as its bursts have saved compared with
- * single-row requests, and never over 10 s. After that, it sends the rows one by one.
+ * When no row fits, the writer waits for capacity. The wait is limited to the time that earlier bursts have saved
+ * compared with one request for each row, and to 10 s. After that, it sends the rows one by one.
  */
 
 import type { NewMessage } from '../../contract/driver/driver.ts'

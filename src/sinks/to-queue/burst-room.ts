@@ -1,9 +1,10 @@
 /**
- * Computes how many of the waiting parts one request of `toQueue` may store, given one limit of the target queue:
- * `maxLength` or `maxBytes`. `BurstPacer` keeps one instance for each limit.
+ * Computes how many of the waiting parts (rows of a message that `flatMapPayload` has split) one request of `toQueue`
+ * may store, given one limit of the target queue: `maxLength` or `maxBytes`. `BurstPacer` keeps one instance for each
+ * limit.
  *
- * Other workers see the same free capacity at the same time. So a request uses only a share of it, and leaves a reserve
- * for their requests.
+ * Other workers see the same free capacity at the same time. So a request uses only a share of that capacity, and
+ * leaves a reserve for their requests.
  */
 
 /**

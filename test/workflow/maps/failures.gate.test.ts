@@ -43,7 +43,7 @@ describe('the failed inputs', () => {
       expect(await all(imports.failures('r', { step: 'rows', from: 2 }))).toEqual([dee])
       expect(await all(imports.failures('unknown'))).toEqual([])
       await expect(all(imports.failures('r', { step: 'row' }))).rejects.toMatchObject({ field: 'failures.step' })
-      await expect(all(imports.failures('r', { from: -1 }))).rejects.toMatchObject({ field: 'failures.from' })
+      expect(() => imports.failures('r', { from: -1 })).toThrow(/failures\.from/)
     }))
 
   it('are listed while the map is still open', () =>

@@ -13,15 +13,19 @@ import type { AnyQueue } from '../store/open-queue.ts'
 /** Other keys must be delayed for at least this long before a warning is given. */
 const HARMFUL_MS = 3_000
 /**
- * While a step is stuck, no message arrives from a broker, so there can be no evidence. After this long, a broker
- * source with a `key` function warns without evidence.
+ * While one key blocks all calls of an operator, no new message is fetched from a broker, so nothing can prove that
+ * other keys are waiting. After this long, a broker source with a `key` function warns without that proof.
  */
 const BLIND_MS = 15_000
-/** How often the store is checked for other keys while a single key with slow calls fills the step. */
+/**
+ * How often the store is checked for waiting messages of other keys, while one key with slow calls occupies the
+ * operator's whole concurrency.
+ */
 const LOOK_EVERY_MS = 5_000
 const PAGE = 20
 /**
- * The most pages that a search through the backlog reads. It needs a limit, because each page contains the payloads.
+ * The most pages of a queue's backlog that are read to find a message of another key. It needs a limit, because each
+ * page contains the payloads.
  */
 const MAX_PAGES = 50
 /** The most queues to check. A `merge` may have hundreds. */
@@ -33,15 +37,15 @@ export class BlockedKeys {
   readonly onBlocked: (verb?: 'may wait') => void
   readonly key: string | undefined
   /**
-   * When the last new message of another key arrived. Samples alone are not enough, because keys that alternate can
-   * look like a single key in all of them.
+   * When a new message of another key last arrived. The once-a-second samples are not enough, because keys that
+   * alternate quickly can look like a single key in all of them.
    */
   #since: number
   readonly #ending = new AbortController()
   #sampled: ReadonlySet<HeldClaim> = new Set()
-  /** `true` if a call of the key has lasted from one sample to the next. */
+  /** `true` if a call for the dominant key has lasted from one sample of the operator to the next. */
   #isSlow = false
-  /** `true` if the last sample showed a full step in which no new call had begun. */
+  /** `true` if the last sample found the operator fully occupied, with no new call since the sample before. */
   #standsStill = false
   /** When a sample last showed free capacity or a new call. */
   #movedAt: number
@@ -50,7 +54,7 @@ export class BlockedKeys {
   /** The position in the backlog up to which no other key was found. The next search continues from there. */
   #searched: { readonly after: string; readonly pages: number } | undefined
 
-  /** `first` is a claim of the key that fills the step. */
+  /** `first` is a message of the key that occupies the operator's whole concurrency. */
   constructor(first: HeldClaim, scope: Scope, onBlocked: (verb?: 'may wait') => void) {
     this.first = first
     this.scope = scope
@@ -74,18 +78,19 @@ export class BlockedKeys {
   }
 
   /**
-   * Reports a block if an arriving message of another key has waited for too long. The estimate only subtracts store
-   * timestamps from each other, because the store's clock may differ from this process's. It is a lower bound.
+   * Call it when a message arrives at the operator. If it has another key, and has waited too long, calls `onBlocked`.
+   * The waiting time is a lower bound. It never compares a store timestamp with the local time, because the two clocks
+   * may differ.
    */
   onArrival({ claim, queue, parent }: HeldClaim): void {
     if (claim.key === this.key || claim.deliveryCount > 1 || parent || queue !== this.first.queue) return
-    // With `perKey`, the store serves keys round-robin. An old message has then waited for a delay, a limit or its own
-    // key's backlog, and not for this key.
+    // With `perKey`, the store serves keys round-robin, so one key's backlog cannot delay another. An old message has
+    // then waited for a delay, a limit or its own key's backlog.
     if (queue.settings?.perKey && !isBroker(queue)) return
     const waitedMs = this.#now - this.#since - Math.max(0, claim.enqueuedAt - this.first.claim.enqueuedAt)
     this.#since = this.#now
-    // Some brokers give no timestamps. Then assume that a message that arrives right after a standstill has waited for
-    // it.
+    // Some brokers give no timestamps. In that case, assume that the message has waited for as long as the operator has
+    // started no new call.
     if ((Number.isNaN(waitedMs) ? this.#now - this.#movedAt : waitedMs) >= HARMFUL_MS) this.onBlocked()
   }
 
@@ -116,7 +121,7 @@ export class BlockedKeys {
     return held.claim.key !== this.key && held.isHeld && (!held.isSeen || held.isWaiting) && isUpstream
   }
 
-  /** Whether a claim could get a message of another key now. */
+  /** Whether the queue has a claimable message of a key other than the dominant one. */
   async #hasOtherKeys(queue: AnyQueue): Promise<boolean> {
     if (isBroker(queue)) return false
     const { signal } = this.#ending
@@ -131,8 +136,9 @@ export class BlockedKeys {
   }
 
   /**
-   * Searches the ready messages for another key. Without `perKey`, other keys may wait behind the whole backlog. The
-   * search starts only when the step is stuck, because until then those messages could still arrive by themselves.
+   * Pages through the ready messages to find one of another key, which without `perKey` may wait behind the whole
+   * backlog. The search starts only when the operator has stopped starting new calls. Until then, such a message may
+   * soon arrive anyway.
    */
   async #searchBacklog(secondPage: string): Promise<boolean> {
     const { signal } = this.#ending

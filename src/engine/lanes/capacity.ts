@@ -16,9 +16,9 @@ import { BlockedClaimants, type Claimant, type ClaimThrottle } from '../source/t
 import type { Prefetch } from './prefetch.ts'
 
 /**
- * Whether the next batch may fill while all lanes are busy, judging by this member of a batch. That keeps an upstream
- * stage or `rateLimit` from standing idle. It is not allowed under `autoAck`, where a crash would lose the waiting
- * members.
+ * Whether an upstream `batch` may fill its next batch while all concurrency slots are busy, judging by one message of a
+ * batch. That is useful if the messages come from a stage (such as a concurrent `mapPayload`) or a `rateLimit`, which
+ * would otherwise stand idle. It is not allowed under `autoAck`, where a crash would lose the waiting messages.
  */
 export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
   return held.stagesPassed > 0 || (passage.charges !== undefined && !held.options.autoAck)
@@ -30,15 +30,18 @@ export class Capacity implements ClaimThrottle {
   readonly allowsSecondClaim = true
   readonly lanes = new BehaviorSubject(0)
   /**
-   * `true` if the values are batches that may fill while all lanes are busy. `batch` then limits the claims instead.
+   * `true` if an upstream `batch` may fill its next batch while all concurrency slots are busy. That `batch` then
+   * limits the claims instead of this class.
    */
   letsBatchesFill = false
-  /** Notifies an upstream `batch` that a lane has become free. */
+  /** Notifies an upstream `batch` that a concurrency slot has become free. */
   #onFreeLane: (() => void) | undefined
   #requested = 0
   #occupied = 0
   readonly #blocked = new BlockedClaimants()
-  /** The consumers that consult this throttle, each identified by its own `Reporter`. */
+  /**
+   * The consumers that ask this object before they claim. Each is identified by its `Reporter`, which its claims carry.
+   */
   readonly #consumers = new WeakSet<Reporter>()
 
   constructor(prefetch: Prefetch, onSuspect: (granted: readonly HeldClaim[]) => void) {
@@ -46,7 +49,10 @@ export class Capacity implements ClaimThrottle {
     this.onSuspect = onSuspect
   }
 
-  /** How many more values fit. Negative if the capacity has shrunk below the number of held values. */
+  /**
+   * How many more messages or batches the operator may hold. Negative if the concurrency has dropped below the number
+   * that it holds.
+   */
   get free(): number {
     const lanes = this.lanes.value
     return (lanes === 0 ? 0 : lanes + this.prefetch.size) - this.#occupied
@@ -61,14 +67,17 @@ export class Capacity implements ClaimThrottle {
   }
 
   /**
-   * Whether the dispatcher should call `next()`. Even with zero lanes it keeps one call pending, to notice when the
-   * source ends.
+   * Whether the operator should call `next()` on its source. Even with a concurrency of 0 it keeps one call pending, to
+   * notice when the source ends.
    */
   get needsRequest(): boolean {
     return this.#requested < this.free || this.isIdle
   }
 
-  /** Returns the scope in which the dispatcher reads its source. */
+  /**
+   * Returns the context in which to read the upstream flow, so that upstream consumers ask this object before they
+   * claim.
+   */
   attachTo(scope: Scope): Scope {
     const { demand } = scope
     const needsFullBatches = (): boolean => this.letsBatchesFill && !this.#hasFreeLane
@@ -99,8 +108,8 @@ export class Capacity implements ClaimThrottle {
   }
 
   /**
-   * Whether this throttle controls the consumer of a message. It does not control a consumer upstream of a `share()`,
-   * which would claim a released message again at once.
+   * Whether the consumer of this message asks this object before it claims. A consumer upstream of a `share()` does
+   * not, so releasing its message would be useless: it would claim that message again at once.
    */
   throttles({ reporter }: HeldClaim): boolean {
     return this.#consumers.has(reporter)
@@ -112,8 +121,9 @@ export class Capacity implements ClaimThrottle {
   }
 
   /**
-   * Admits the fraction of `wanted` for which there is capacity: if only half of the pending `next()` calls fit, half
-   * of the messages. It uses a fraction because one call may stand for a whole batch.
+   * Returns how many of the `wanted` messages a consumer may claim. If there is capacity for only half of the pending
+   * `next()` calls, that is half of the messages. It uses a fraction because one `next()` call may stand for a whole
+   * batch.
    */
   admit(claimant: Claimant, wanted: number): number {
     const { free } = this

@@ -8,8 +8,9 @@ import { type Hoarder, MIN_HOARD, MIN_HOARD_MS } from '../observe/hoard.ts'
 import type { BufferedValue } from './waiting-room.ts'
 
 /**
- * Returns a detector for a buffer whose oldest entry comes first. `remedyFor` returns the advice for the user, or
- * `undefined` if the claims already skip that backlog.
+ * Returns a function that detects a backlog of claimed messages in an operator's buffer. The buffer must list its
+ * oldest entry first. `remedyFor` returns the advice for the user, or `undefined` if claim requests already skip the
+ * key of that backlog.
  */
 export function hoarderOf(
   room: { readonly waits: readonly BufferedValue<unknown>[] },
@@ -20,7 +21,7 @@ export function hoarderOf(
     const { waits } = room
     const [oldest] = waits
     if (!oldest?.claims[0] || now - oldest.since < MIN_HOARD_MS) return undefined
-    // Count messages, not parts: the parts of one message share its `claim`.
+    // Count whole messages. If a message was split into rows, all those rows have the same `claim`.
     const count = new Set(waits.flatMap(({ claims }) => claims.map(({ claim }) => claim))).size
     const remedy = remedyFor(oldest.claims[0])
     return count >= MIN_HOARD && remedy ? { count, waitsFor, remedy } : undefined

@@ -7,7 +7,7 @@ export interface ResultBuffer<O> {
 
 /**
  * Implements the option `ordered` of a handler: buffers the results of concurrent calls, and emits them in the order in
- * which the calls began. `Lanes` calls `begin`, `add` and `end` for each call.
+ * which the calls began. The operator calls `begin`, `add` and `end` for each call.
  */
 export class OrderedResults<O> {
   readonly emit: (result: O) => void

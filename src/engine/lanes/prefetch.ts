@@ -14,7 +14,10 @@ import { LOST_LEASES } from '../source/quarantine.ts'
 export const prefetchRule = integer(0, 10_000)
 
 export class Prefetch {
-  /** A `merge` reserves lanes for one of its sources. That turns the prefetch off, because a waiting message would take a reserved lane. */
+  /**
+   * `true` if an upstream `merge` reserves concurrency slots for one of its sources. That turns the prefetch off,
+   * because a prefetched message of another source would take a reserved slot.
+   */
   hasReserve = false
   #max: number
   /**
@@ -28,14 +31,14 @@ export class Prefetch {
     this.#max = max
   }
 
-  /** How many values may be held now, besides one for each lane. */
+  /** How many messages or batches may be prefetched now, in addition to one for each concurrency slot. */
   get size(): number {
     return this.#size
   }
 
   /**
-   * Returns whether the messages of a value may be prefetched. If not, suspends the prefetch, so that they are next
-   * claimed only for a free lane.
+   * Returns whether these messages may wait in the prefetch buffer. If not, also shrinks the prefetch to 0, so that
+   * they are next claimed only when a concurrency slot is free.
    */
   allow(claims: readonly HeldClaim[]): boolean {
     for (const held of claims) if (this.#max > 0) this.#checkSettings(held)
@@ -50,8 +53,8 @@ export class Prefetch {
   }
 
   /**
-   * Raises the size to its maximum, or by only one after a suspension. Otherwise each message that may not be
-   * prefetched would make the dispatcher claim and release a whole buffer.
+   * Raises the prefetch to its maximum. If it was ever suspended, raises it by only one. Otherwise the whole buffer
+   * would be claimed and released again for each message that may not be prefetched.
    */
   grow(): void {
     this.#size = this.#wasSuspended ? Math.min(this.#size + 1, this.#max) : this.#max

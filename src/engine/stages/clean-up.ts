@@ -11,11 +11,12 @@ import { Listener } from '../claim/listener.ts'
 import { allOf, hasPromises } from '../step/results.ts'
 
 /**
- * Runs `cleanUp`, and never rejects. A shutdown waits for it as for a handler of `held`.
+ * Runs the user's `cleanUp`, and never rejects. A shutdown waits for it as it would for a running handler of the
+ * message `held`.
  *
- * `whenLate` says what happens after `timeoutMs` plus the grace period. `'give-up'` reports a timeout and returns.
- * `'wait'` warns and keeps waiting. A split must wait, because its clean-up could otherwise delete the files of the
- * next attempt.
+ * `whenLate` says what happens if `cleanUp` is still running after `timeoutMs` plus the grace period. `'give-up'`
+ * reports a timeout and returns. `'wait'` warns and keeps waiting. `flatMapPayload` and `mapParts` must wait, because
+ * their clean-up could otherwise delete the files of the message's next attempt.
  */
 export async function runCleanUp(
   held: HeldClaim,

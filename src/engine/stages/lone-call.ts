@@ -49,7 +49,8 @@ export class LoneStep<T, R, A> extends Step<string> {
     { buffersResults }: { readonly buffersResults: boolean },
   ) {
     const { wantsOrder, step } = scope.demand
-    // Use the next step's number of lanes, because each delivery that waits here keeps one of those lanes waiting.
+    // This operator has no concurrency of its own, so use that of the next one. Each delivery that waits here leaves
+    // one of that operator's concurrency slots idle.
     const site = { lanes: () => (step ? lanesOf(step) : 1), isInBranch: scope.inlet !== undefined }
     const stage = wantsOrder ? ({ order: 'ordered' } as const) : undefined
     const cooldowns = stage && buffersResults ? new OrderedCooldowns() : new StepCooldowns(stage)
@@ -65,7 +66,8 @@ export class LoneStep<T, R, A> extends Step<string> {
     const call = new LoneCall(this, delivery, index)
     if (!(this.cooldowns instanceof OrderedCooldowns)) return call.run()
     const unfinishedCalls = this.cooldowns.calls
-    // Upstream of `oneAtATime`, later results wait for this call, as in an ordered stage. So a release would waste those results.
+    // A downstream `oneAtATime` makes later results wait for this call. If a `RetryAfter` released this message, those
+    // results would have to be thrown away too. So register the call with the rules that try to avoid such releases.
     const { callsPassed } = held
     const onEnd = (): void => unfinishedCalls.delete(call.deliveries, held.callsPassed > callsPassed)
     unfinishedCalls.add(call.deliveries)
@@ -82,8 +84,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
   declare readonly step: LoneStep<T, R, A>
 
   constructor(step: LoneStep<T, R, A>, delivery: DeliveryHandle<T>, index: number) {
-    // Adding the downstream policies means copying the delivery. That is too costly for every call, so do it only for a
-    // downstream `outlastOutages`.
+    // Attach the downstream failure policies only if they include `outlastOutages`, which must see this call. Attaching
+    // them copies the delivery, which is too costly to do for every call.
     const { policiesBehind } = step
     super(
       [policiesBehind.outages && !delivery.policies.outages ? withPolicies(delivery, policiesBehind) : delivery],
@@ -121,7 +123,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     try {
       const answer = isolate(() => step.compute(delivery, this.index))
       if (!isThenable(answer)) return this.#onAnswer(answer)
-      // Only async calls are observed. A synchronous call uses no service, so it says nothing about a service's health.
+      // Report only async calls to the features that measure calls. A synchronous function calls no service, so it says
+      // nothing about a service's health.
       this.watch.observe(members)
       const call = new CallWithoutLane(held)
       const applied = Promise.resolve(answer).then((value) => {
@@ -141,8 +144,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
   }
 
   /**
-   * Returns the result, or else the wait for an outage. If there is a result, the message is not waiting out an outage
-   * here.
+   * Returns `result` if there is one. Otherwise the message may be staying here to wait out an outage, and this returns
+   * the promise of its repeated call.
    */
   #finish(result: DeliveryHandle<R> | undefined): Changed<R> {
     const outlasting = this.outlast()
@@ -158,7 +161,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
 
   /**
    * Handles a failed call. A `RetryAfter` or an outage is handled right here, because later messages could overtake
-   * this one if it were passed downstream first. Any other error travels downstream with the delivery.
+   * this one while it travelled downstream. Any other error is attached to the delivery and passed downstream, where
+   * the failure policies handle it.
    */
   #onError(error: unknown): Changed<R> {
     const { delivery, step } = this
@@ -185,7 +189,10 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
   }
 }
 
-/** Whether the function should still be called. As in a stage, no call starts if its result would be dropped. */
+/**
+ * Whether the user's function should still be called. It is not called if its result would be dropped anyway, for
+ * example because the message was cancelled.
+ */
 function isWanted(delivery: AnyDelivery): boolean {
   return !(delivery.held.isHeldBack || delivery.held.isTooLate || delivery.root.isCancelled) || delivery.tryDeliver()
 }

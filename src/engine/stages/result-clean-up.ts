@@ -13,8 +13,8 @@ type Task = (owner: HeldClaim) => Promise<void>
 const tasksOf = new WeakMap<HeldClaim, Task[]>()
 
 /**
- * Registers the clean-up of a result. Call it as soon as the result exists, because the stage may still drop that
- * result.
+ * Registers the user's `cleanUp` for a result of an operator such as `mapPayload`. Call it as soon as the result
+ * exists, so that the clean-up also runs if the result is never emitted.
  */
 export function cleanUpLater(
   delivery: DeliveryHandle<unknown>,
@@ -27,8 +27,8 @@ export function cleanUpLater(
 }
 
 /**
- * Moves the pending clean-ups of a part to its whole message. `mapParts` emits the part's payload with that message, so
- * the results in it must live as long as the message does.
+ * Postpones the pending clean-ups of one part of a `mapParts` message until the whole message has ended. `mapParts`
+ * emits the part's result with that message, so the result must stay usable until then.
  */
 export function keepResults(part: HeldClaim, whole: HeldClaim): void {
   if (part === whole || !part.parent) return

@@ -13,8 +13,9 @@ import type { Deliveries, DeliveryHandle } from '../delivery/delivery.ts'
 export const withBatchSignal = new WeakSet<object>()
 
 /**
- * Whether this delivery's abort may have cut its call short. A function may use the signal of one member for its whole
- * batch, so that is ruled out only if it used `batchSignal` and never read this member's signal.
+ * Whether the abort of this delivery may have interrupted the user's function. In a batch, the function may use one
+ * message's signal for the whole batch. So an interruption is ruled out only if the function used `batchSignal`, and
+ * never read this message's own signal.
  */
 export function mayHaveCutCall(delivery: DeliveryHandle<unknown>): boolean {
   return delivery.abortReason !== undefined && (delivery.isSignalRead || !withBatchSignal.has(delivery))
@@ -30,14 +31,18 @@ export function acceptReturn(deliveries: Deliveries, { afterAbort }: AfterAbortO
   return afterAbort !== 'discard' && !deliveries.some(mayBeUnfinished)
 }
 
-/** Whether all messages of a call were cancelled, and their grace period is over. The call's results must then not go downstream. */
+/**
+ * Whether all messages of a call were cancelled, and their grace period is over. The call's results must then not go
+ * downstream.
+ */
 function areVoid(deliveries: Deliveries): boolean {
   return deliveries[0]?.held.isVoid === true && deliveries.every(({ held }) => held.isVoid)
 }
 
 /**
- * Whether the handler may have returned early because of the abort. A workflow step that its run has cancelled is an
- * exception: it never runs again, so its result must count for the run to undo it.
+ * Whether the handler may have returned early because of the abort, so that its result must be discarded. There is one
+ * exception: a workflow step that was cancelled by its run. That step never runs again, and the run needs its result to
+ * know that there is something to undo.
  */
 function mayBeUnfinished({ abortReason, isSignalRead, settled, held }: DeliveryHandle<unknown>): boolean {
   if (abortReason === undefined || !isSignalRead || settled) return false
@@ -47,9 +52,9 @@ function mayBeUnfinished({ abortReason, isSignalRead, settled, held }: DeliveryH
 /**
  * Whether a generator may continue, or count as complete, after it has yielded `yields` times since the abort.
  *
- * By default it may pass one `yield`. That makes `yield await charge()` end like `return await charge()`, while an
- * endless loop cannot use up the grace period. A generator that has read its signal may have been cut short, so it does
- * not count as complete.
+ * By default it may pass one `yield` after the abort. So `yield await charge()` is acked just like
+ * `return await charge()`, while an endless loop is stopped. A generator that has read its abort signal may have
+ * stopped early, so it does not count as complete.
  */
 export function mayGeneratorGoOn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, yields: number): boolean {
   if (!deliveries.some(({ held }) => held.isHeld) || areVoid(deliveries)) return false

@@ -21,10 +21,13 @@ import { isMemberErrors, MemberErrors } from '../recovery/batches/member-errors.
 export type Ending = 'succeeded' | 'postponed' | 'failed' | 'refused' | 'cancelled'
 
 export interface CallEnd {
-  /** A batch has succeeded if at least half of its members have. Otherwise each large batch could count as failed. */
+  /**
+   * The outcome of the call as a whole. A batch counts as succeeded if at least half of its messages have. Otherwise a
+   * single bad message would make any large batch count as failed.
+   */
   readonly as: Ending
   readonly succeeded: Deliveries
-  /** One error for each member at fault, or one for a batch that has failed as a whole. */
+  /** One error for each failed message, or a single error if a batch has failed as a whole. */
   readonly errors: readonly unknown[]
 }
 
@@ -45,8 +48,8 @@ export function endOfCall(members: Deliveries, thrown?: { readonly error: unknow
 }
 
 /**
- * Reports each successful member to its circuit breakers. Call it when the function has returned, before the members
- * are acked or passed downstream.
+ * Reports each message that has succeeded in this call to its circuit breakers. Call it when the user's function has
+ * returned, before the messages are acked or passed downstream.
  */
 export function tellCircuits(members: Deliveries): void {
   for (const member of members)
@@ -78,7 +81,7 @@ function endOfReturn(members: Deliveries, returned = new MemberErrors()): CallEn
   }
 }
 
-/** Classifies one member of a call that has returned without throwing. */
+/** Returns the outcome for one message of a call that has returned without throwing. */
 function endingOf({ held }: AnyDelivery): Ending {
   const { ownEnd, abortReason } = held.handlers
   if (ownEnd) return typeof ownEnd === 'object' ? endingBy(ownEnd.error) : ownEnd
@@ -88,8 +91,9 @@ function endingOf({ held }: AnyDelivery): Ending {
 }
 
 /**
- * The errors with which the function itself has failed this member. A `requeue()` counts as an error only if it made a
- * dead letter, because polling may use attempts too.
+ * Returns the error, if any, with which the user's function has itself failed this message, for example by calling
+ * `fail()`. A `requeue()` counts as an error only if it made a dead letter, because a handler that polls requeues on
+ * purpose.
  */
 function ownErrorsOf({ held: { handlers, endedAs } }: AnyDelivery): unknown[] {
   if (typeof handlers.ownEnd === 'object') return [handlers.ownEnd.error]

@@ -30,13 +30,13 @@ export class CallWatch {
   }
 
   begin(members: Deliveries): void {
-    // If the previous call is still open, its result was discarded, so report it as cancelled.
+    // If no end was reported for the previous call, its result was discarded, so report that call as cancelled.
     if (this.calls++ > 0) this.leave()
     this.#isInCall = true
     if (this.outlastsOutages) noteCallStart(members)
   }
 
-  /** Tells the report and the observers of the step that a call begins. */
+  /** Tells the performance report and the operator's `CallObserver`s that a call of the user's function begins. */
   observe(members: Deliveries, limit?: TimeLimit): void {
     const { timer, step } = this
     if (!timer && step.callObservers.length === 0) return
@@ -53,7 +53,10 @@ export class CallWatch {
     this.#isInCall = false
   }
 
-  /** Reports the running call as cancelled. The engine no longer waits for that call, which may never end. */
+  /**
+   * Reports the running call as cancelled. Call it when the engine stops waiting for the user's function, which may
+   * never end.
+   */
   leave(): void {
     if (this.#isInCall) this.#reportEnd(CANCELLED)
   }

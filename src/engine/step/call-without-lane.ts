@@ -13,8 +13,8 @@ export class CallWithoutLane {
   readonly held: HeldClaim
   #hasEnded = false
   /**
-   * Whether the message was unsettled when the call began. `false` under `autoAck` if an upstream RxJS operator got the
-   * message first.
+   * Whether the message was unsettled when the call began. It is `false` under `autoAck` if the message has already
+   * passed an RxJS operator, because it was acked when it entered that operator.
    */
   readonly #wasHeld: boolean
   #stopWaiting: (() => void) | undefined
@@ -33,8 +33,8 @@ export class CallWithoutLane {
   }
 
   /**
-   * Awaits `outcome`, but fulfils with `undefined` as soon as the result can no longer go downstream. So a function
-   * that hangs does not block a downstream lane for ever.
+   * Awaits `outcome`, but resolves with `undefined` as soon as the result can no longer go downstream, for example
+   * because the message was released. So a function that hangs does not block the downstream handler for ever.
    */
   whileWanted<A>(outcome: Promise<A>): Promise<A | undefined> {
     if (this.#wasHeld || this.#hasEnded) return this.held.whileLive(outcome)

@@ -12,8 +12,8 @@ import type { CallEnd } from './call-end.ts'
 import type { TimeLimit } from './time-limit.ts'
 
 /**
- * Records the start of a call, and returns the function that records its end. `isRepeat` is `true` if this lane has
- * already called the function with these members.
+ * Records the start of a call for the performance report, and returns the function that records its end. `isRepeat` is
+ * `true` if the user's function was already called with these messages in this delivery.
  */
 export function countCall(
   timer: LaneTimer,
@@ -33,8 +33,8 @@ export function countCall(
   timer.held = members[0]?.held
   return ({ as, succeeded, errors }) => {
     timer.held = undefined
-    // Remember the messages that may be delivered again, to recognise repeats. Skip acked messages: they never return,
-    // and remembering them would cost more than the rest of the report.
+    // Remember the messages that may be delivered again, so that their next call is counted as a repeat. Skip acked
+    // messages: they never return, and remembering them would cost more than all other measuring.
     for (const { held, root } of members) if (root.endedAs !== 'acked') visits.add(held.claim, indexesOf(held)[0] ?? 0)
     // A `RetryAfter` is not counted here, because `../recovery/cooldowns/refusal.ts` counts it.
     for (const error of errors)

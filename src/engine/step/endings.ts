@@ -30,8 +30,8 @@ export class Endings<R> {
   }
 
   /**
-   * Settles one delivery. Returns the shared promise `SETTLED` if there is nothing to wait for, so that a batch of
-   * parts does not allocate a promise for each member.
+   * Settles one delivery. Returns the shared, already resolved promise `SETTLED` if there is nothing to wait for. That
+   * is usual for the rows of a split message, and saves one promise for each row of a batch.
    */
   #settle(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<unknown> {
     const { held } = delivery
@@ -41,8 +41,8 @@ export class Endings<R> {
   }
 
   /**
-   * Awaits a settlement that the user's function has started without awaiting it. If the store refuses that settlement,
-   * the attempt counts as failed.
+   * Handles a message for which the user's function has called `ack()` or the like without awaiting it. Waits for that
+   * call. If the store rejects it, the attempt counts as failed.
    */
   async #settleIfRefused(delivery: AnyDelivery, settle: Settle, value?: R, error?: unknown): Promise<void> {
     const refusal = await delivery.held.settling?.then(nothingToDo, (reason) => reason)
@@ -63,8 +63,8 @@ export class Endings<R> {
   }
 
   /**
-   * Reports how a delivery has ended, at most once. A function that the engine has stopped waiting for may still end
-   * later, and trigger a second report.
+   * Tells the operator how a delivery has ended, at most once. It can be called twice: when the engine stops waiting
+   * for a hanging function, and again if that function ends after all.
    */
   report(delivery: AnyDelivery, value?: R, error?: unknown): void {
     const { onSettled } = this

@@ -6,20 +6,20 @@
 import type { Deliveries } from '../delivery/delivery.ts'
 import type { Step } from './step.ts'
 
-/** The work that wants to call its function. */
+/** The work on one message or batch, which is about to call the user's function. */
 interface Caller {
   readonly step: Step
-  /** Pays the `rateLimit` operators for one call. Returns a promise if the call must wait. */
+  /** Counts one call against the upstream `rateLimit` operators. Returns a promise if the call must wait for them. */
   pay(members: Deliveries): Promise<void> | undefined
 }
 
 export interface Gate {
   /**
-   * What a call waits for at this gate.
+   * What a delayed call waits for.
    *
-   * - `'service'`: for a service to accept calls again. Other keys may use the call's lane meanwhile, and the gate is
-   *   checked again afterwards.
-   * - `'turn'`: for its position in a line. The call keeps its lane, and has passed the gate when the wait ends.
+   * - `'service'`: for the called service to accept calls again. Other keys may use the call's concurrency slot
+   *   meanwhile, and this check is repeated after the wait.
+   * - `'turn'`: for its turn at a rate limit. The call keeps its concurrency slot, and this check is not repeated.
    */
   readonly waitsFor: 'service' | 'turn'
   /** Returns a promise if the call must wait. */

@@ -13,7 +13,10 @@ import type { Work } from './work.ts'
 export class LaneStay {
   readonly work: Work<unknown, never>
   isGivenUp = false
-  /** `true` once the function has ended and all settlements have been sent. */
+  /**
+   * `true` once the user's function has ended, and the acks or failures of all its messages have been sent to the
+   * store.
+   */
   isSettling = false
   /** The time limit of the latest call. */
   limit: TimeLimit | undefined
@@ -26,7 +29,7 @@ export class LaneStay {
     this.work = work
   }
 
-  /** Calls `free` when the lane is free again. */
+  /** Marks the messages as being worked on. `free` is called when their concurrency slot may be used again. */
   begin(free: () => void): void {
     this.#free = free
     for (const { held } of this.work.deliveries) {
@@ -52,7 +55,8 @@ export class LaneStay {
   }
 
   #onClosed(): void {
-    // The function has already ended. Keep the lane until the outcomes of its deliveries have been emitted.
+    // The user's function has already ended. Keep the concurrency slot until the outcomes of its messages have been
+    // emitted.
     if (this.isSettling) return
     this.#warnOfAckedWork()
     this.#giveUp()
@@ -60,8 +64,9 @@ export class LaneStay {
   }
 
   /**
-   * Stops waiting for the function, and aborts the members that are no longer held. A batch may also contain messages
-   * of a consumer that is still running, and the function may still settle those.
+   * Stops waiting for the user's function, and aborts the signals of the messages that are no longer claimed. The other
+   * messages of a batch, which belong to a consumer that is still running, are left alone, because the function may
+   * still settle them.
    */
   #giveUp(): void {
     this.isGivenUp = true
@@ -70,8 +75,9 @@ export class LaneStay {
   }
 
   /**
-   * Warns that the work on an acked message was cut off. The message is not delivered again, so nothing else would show
-   * that. A batch that has acked only some members has probably finished those, and gets no warning.
+   * Warns that a shutdown has abandoned the work on an already acked message. The message is not delivered again, so
+   * the loss would otherwise go unnoticed. There is no warning for a batch that has acked only some messages, because
+   * it has probably finished those.
    */
   #warnOfAckedWork(): void {
     const [first] = this.work.deliveries
@@ -79,7 +85,10 @@ export class LaneStay {
       first?.held.reporter.warn('acked-work-cut', { id: first.id })
   }
 
-  /** Frees the lane of a function that has run for too long, unless some member of its batch is still held. */
+  /**
+   * Frees the concurrency slot of a function that has run for too long, unless some message of its batch is still
+   * claimed.
+   */
   #leaveEarly(why: Exclude<Why, 'closed'>): void {
     const { deliveries, endings } = this.work
     const [first] = deliveries

@@ -64,8 +64,8 @@ export interface StreamTaker<R> {
 }
 
 /**
- * Emits every value of a stream. Fulfils with true at its end. Rejects with the error of the stream. When the signal
- * aborts before, it unsubscribes, or awaits `return()` of the iterator, and fulfils with false.
+ * Emits every value of the stream that a handler has returned. Resolves with `true` at the stream's end, and rejects
+ * with its error. If the signal aborts first, closes the stream and resolves with `false`.
  */
 export function takeValues<R>(stream: Stream<R>, taker: StreamTaker<R>): Promise<boolean> {
   if (isObservable(stream)) return observe(stream as Observable<R>, taker)

@@ -15,18 +15,18 @@ import type { StepSite } from '../recovery/outages/outages.ts'
 import type { CallEnd } from './call-end.ts'
 
 export interface CallObserver {
-  /** Returns the function to run at the end of the call. */
+  /** Called when a call of the user's function begins. Returns the function to run when that call ends. */
   onCall(deliveries: Deliveries): (end: CallEnd) => void
   /**
-   * Called when a call must wait for its service. If the observer lends the call's lane to another key meanwhile, it
-   * returns a promise that the call must await instead of `waiting`.
+   * Called when a call must wait out a cooldown or an outage. The observer may lend the call's concurrency slot to
+   * another key meanwhile. It then returns a promise that the call must await instead of `waiting`.
    */
   onWait?(deliveries: Deliveries, waiting: Promise<unknown>): Promise<void> | undefined
 }
 
 /**
- * A stage, a handler, or a function without lanes, such as a `filter`. `Stage` is the operator's name, or `undefined`
- * for a handler.
+ * The shared state of one operator that calls a user's function, such as `mergeMap`, `mapPayload` or `filter`. The type
+ * `Stage` is the operator's name, or `undefined` for a handler.
  */
 export class Step<Stage extends string | undefined = string | undefined> {
   /** The option `name`. */
@@ -43,13 +43,20 @@ export class Step<Stage extends string | undefined = string | undefined> {
   /** Tracks consecutive `RetryAfter` errors. Created when the step gets its first one. */
   streaks: Streaks | undefined
   /**
-   * `true` if calls may be repeated in place, even for a message without finished work. This and the next two fields
-   * tell `payloads/inputs.ts` how much of each payload to record.
+   * `true` if this operator may repeat a failed call instead of requeuing its message, even if no earlier work would be
+   * lost. A repeat needs a snapshot of the payload, so this and the next two fields tell `payloads/inputs.ts` how large
+   * a snapshot to take.
    */
   expectsRepeats: boolean
-  /** `true` once the step has had to release a message because its payload was not recorded. */
+  /**
+   * `true` once this operator has had to release a message instead of repeating its call, because it had no snapshot of
+   * the payload.
+   */
   hasMissedRecord = false
-  /** `true` once a call has emptied an array payload that was not recorded, before a repeat that the user asked for. */
+  /**
+   * `true` once a failed call has emptied an array payload that had no snapshot, so that a repeat such as
+   * `retryInPlace` could not get the elements back.
+   */
   emptiesArrays = false
 
   constructor(
@@ -67,7 +74,7 @@ export class Step<Stage extends string | undefined = string | undefined> {
     this.expectsRepeats = cooldowns.expectsRepeats
   }
 
-  /** Whether a waiting call lends its lane to other keys. */
+  /** Whether a call that waits out a cooldown or an outage lends its concurrency slot to other keys. */
   get lendsLanes(): boolean {
     return this.callObservers.some(({ onWait }) => onWait)
   }

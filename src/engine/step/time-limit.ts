@@ -59,29 +59,31 @@ export class CallAbortState {
 }
 
 /**
- * Limits the time of one run of a handler. When the time is up, the signals of its deliveries abort. Then the handler may take
- * `graceMs` to end by itself.
+ * Enforces `timeoutMs` for one call of a user's function. At the timeout, the signals of the call's deliveries abort.
+ * The function then has `graceMs` to end by itself.
  */
 export class TimeLimit {
   readonly timeoutMs: number
-  /** The messages and parts that have already thrown a `RetryAfter` after a timeout in this step. See `failureOf`. */
+  /** The messages that have already thrown a `RetryAfter` after their timeout in this operator. See `failureOf`. */
   readonly lateRefusals: RecentMap<string, true>
-  /** Set when the time was up. */
+  /** Set when the timeout has fired. */
   error: HandlerTimeoutError | undefined
   isGraceOver = false
-  /** Rejects each promise of `bound`. */
+  /**
+   * The `reject` functions of the promises that `bound` has returned. They are called when the grace period is over.
+   */
   readonly #rejections: ((error: unknown) => void)[] = []
   readonly #runs: CallAbortState[] = []
   readonly #held: HeldClaim
   /**
-   * The leases to keep renewing during the call. A signal keeps this object alive until the ack, so it must not hold
-   * the deliveries, whose payloads may be large.
+   * The leases to keep renewing during the call. Only the leases are stored, and not the deliveries: the call's signal
+   * keeps this object alive until the ack, and the payloads may be large.
    */
   readonly #leases: Lease[] = []
   #timer: Timer
   /**
-   * The last error that `failureOf` created. With middleware, a failure passes `bound` twice, and must be wrapped only
-   * once.
+   * The last `HandlerTimeoutError` that `failureOf` has created. With middleware, the same failure passes through
+   * `bound` twice, and must be wrapped only once.
    */
   #thrown: HandlerTimeoutError | undefined
   #mayRefuseLate: boolean | undefined
@@ -90,7 +92,8 @@ export class TimeLimit {
     timeoutMs: number,
     { held }: DeliveryHandle<unknown>,
     /**
-     * All deliveries in the lane. While a failed batch is searched, some of them are not in this call, but wait for it.
+     * All deliveries of the batch. While a failed batch is retried in smaller groups, some of them are not in this
+     * call, but their leases must be renewed too.
      */
     inLane: Deliveries,
     lateRefusals: RecentMap<string, true>,
@@ -102,7 +105,7 @@ export class TimeLimit {
     this.#timer = this.#begin()
   }
 
-  /** Gives a delivery the signal of this run, which also aborts when the signal of the claim does. */
+  /** Returns a copy of the delivery whose signal also aborts at this call's timeout. */
   apply(delivery: DeliveryHandle<unknown>): DeliveryHandle<unknown> {
     const run = new CallAbortState(delivery.held, this)
     this.#runs.push(run)
@@ -120,9 +123,10 @@ export class TimeLimit {
   }
 
   /**
-   * Returns the error with which the call fails. After the timeout, every error is wrapped in a `HandlerTimeoutError`.
-   * A message's first late `RetryAfter` is an exception, because it still says when the service accepts calls again. If
-   * later ones were exempt too, one hanging message could keep its queue in a cooldown for ever.
+   * Returns the error with which the call fails. After the timeout, every error is wrapped in a `HandlerTimeoutError`,
+   * and so costs an attempt. The exception is the first `RetryAfter` that a message throws after a timeout, because it
+   * still says when the service accepts calls again. If later ones were exempt too, one hanging message could keep its
+   * queue paused for ever.
    */
   failureOf(cause: unknown): unknown {
     if (this.error === undefined || cause === this.error || cause === this.#thrown) return cause
@@ -149,8 +153,8 @@ export class TimeLimit {
   }
 
   /**
-   * Records a `RetryAfter` that came after the timeout, and returns whether it is the first for every member. The key
-   * includes `enqueuedAt`, because a new message may reuse an id.
+   * Records that the call has thrown a `RetryAfter` after its timeout. Returns whether that is the first time for every
+   * message of the call. Messages are identified by `enqueuedAt` too, because a new message may reuse an id.
    */
   #noteLateRefusal(): boolean {
     const names = this.#runs.map(({ held }) => `${pathOf(held)}${held.claim.enqueuedAt}`)
@@ -177,8 +181,9 @@ export class TimeLimit {
   #endGrace(error: HandlerTimeoutError): void {
     this.isGraceOver = true
     const { options, abortReason, reporter, claim } = this.#held
-    // Do not report the call as given up if `graceMs` is 0, because even a call that obeys its signal could not end in
-    // time. A shutdown or a lost lease has its own grace period.
+    // Warn that the function has ignored its timeout, with two exceptions. If `graceMs` is 0, even a function that
+    // obeys its signal could not end in time. And if a shutdown or a lost lease has aborted the message, that abort has
+    // its own grace period.
     const isGivenUp = !abortReason || abortReason instanceof MessageCancelledError
     if (options.graceMs > 0 && isGivenUp) reporter.emit({ type: 'given-up', id: claim.id })
     for (const reject of this.#rejections) reject(error)

@@ -20,8 +20,9 @@ export function hasWorkHooks(deliveries: Deliveries): boolean {
 }
 
 /**
- * Calls `handler` with the deliveries that no middleware has handled by itself, if any are left. Fulfils with the result, and
- * rejects with the failure, as they leave the outermost middleware.
+ * Runs the `work` middleware of the deliveries' queues around `handler`. A middleware may skip its queue's messages by
+ * not calling `next()`, so `handler` gets only the remaining deliveries, if any. Settles with what the outermost
+ * middleware returns or throws.
  */
 export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => Promise<unknown>): Promise<unknown> {
   const queues = [...new Set(deliveries.map(({ held }) => held.queue))].filter(({ hooks }) => hooks.work)
@@ -35,8 +36,8 @@ export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => 
       isPassed = true
       return pass(index + 1, left)
     }
-    // If a middleware swallows an error, the messages are acked. Do not allow that if the batch has messages of another
-    // queue, or if a message was aborted.
+    // If a middleware swallows the handler's error, all messages of the call are acked. So it may do that only if all
+    // of them belong to its own queue, and none was aborted.
     const mayCatch = () => own.length === deliveries.length && !own.some(({ held }) => held.abortReason)
     const running = runHooks(queue.hooks, { queue: queue.name, deliveries: own, ...nameOf(own) }, inner, mayCatch)
     if (own.some(({ held }) => held.parent)) return running.then((result) => (isPassed ? result : refuseToSkip()))
@@ -66,7 +67,7 @@ export function runHooks(
   const guard = async ({ name, call }: Hook<'work'>, next: () => Promise<unknown>) => {
     const hook = (given: () => Promise<unknown>) => call(run, given)
     const { returned, inner, hasCaught } = await around<void, unknown>(name, hook, next, warn, REPEAT_ADVICE)
-    // Otherwise `(_, next) => next` would ack each message, and run no handler.
+    // Catch the typo `(_, next) => next`, which would ack each message without running its handler.
     if (!inner && typeof returned === 'function')
       throw new MiddlewareError(`${name} returned a function, and did not call next(). Write next(), not next`)
     if (!inner || (hasCaught && mayCatch())) return returned
@@ -76,15 +77,15 @@ export function runHooks(
   return pass(0)
 }
 
-/** The field `name` of a `HandlerRun`, if the step has one. */
+/** Returns the operator's `name` option, if it has one, as a field for the object that middleware receives. */
 export function nameOf([first]: Deliveries): Pick<HandlerRun, 'name'> {
   const name = first?.held.step?.name
   return name === undefined ? {} : { name }
 }
 
 /**
- * Throws because a middleware has skipped a part. All parts share their message's id, so a middleware that deduplicates
- * by id would ack all but the first part without handling them.
+ * Throws because a middleware has skipped one part of a split message, such as a row. All parts share their message's
+ * id, so a middleware that deduplicates by id would ack all but the first part without handling them.
  */
 function refuseToSkip(): never {
   throw new MiddlewareError(

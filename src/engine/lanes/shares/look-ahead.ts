@@ -20,7 +20,10 @@ export const DEFAULT_BOUNDS = { lookAhead: 1_000, lookAheadBytes: 32 * 2 ** 20 }
  * @limit A worker
  */
 export const MAX_WAITING_PARTS = 10_000
-/** How many parts of one split may wait. That is enough to keep a key's lanes busy until the next parts arrive. */
+/**
+ * How many parts of one split message, such as rows of a file, may wait before its splitting pauses. That is enough to
+ * keep its key's concurrency slots busy until the next parts arrive.
+ */
 const WINDOW_PARTS = 64
 const WINDOW_SHARE_OF_BYTES = 1 / 64
 /** The size estimate visits at most this many objects, because a payload may refer to much of the heap. */
@@ -32,11 +35,11 @@ export interface Bounds {
   readonly lookAheadBytes: number
 }
 
-/** The waiting parts of one split, and of all splits inside it. */
+/** Counts the waiting parts of one split message, such as the rows of a file, including the parts of those parts. */
 interface Window {
   parts: number
   bytes: number
-  /** Set while the split is paused. */
+  /** Set while the splitting of the message is paused. */
   resume?: (() => void) | undefined
 }
 
@@ -45,7 +48,7 @@ export class LookAhead {
   readonly turns: SplitTurns
   readonly #weights = new Map<AnyDelivery, { readonly bytes: number; readonly isAtRisk: boolean }>()
   readonly #windows = new Map<HeldClaim, Window>()
-  /** The number of messages that wait, either whole or with at least one part. */
+  /** The number of messages that wait here. A message that was split counts once, however many of its parts wait. */
   #messages = 0
   #atRisk = 0
   #parts = 0
@@ -57,7 +60,7 @@ export class LookAhead {
     turns.enable()
   }
 
-  /** How many deliveries wait beyond the bounds. */
+  /** By how many deliveries the buffer exceeds its limits. Infinite if it exceeds the limit in bytes. */
   get excess(): number {
     const { lookAhead, lookAheadBytes } = this.bounds
     if (this.#bytes > lookAheadBytes) return Number.POSITIVE_INFINITY
@@ -112,9 +115,9 @@ export class LookAhead {
 }
 
 /**
- * Whether crashes alone could turn this message into a dead letter, so that it should not wait in the look-ahead. A
- * message that has used up attempts by its own failures does not count. Otherwise the retries of one failing key would
- * block all other keys.
+ * Whether worker crashes alone could turn this message into a dead letter, so that it should not wait in a buffer. A
+ * message that is merely short of attempts after its own failures does not count. Otherwise the retries of one failing
+ * key would stop the buffer from filling, and block all other keys.
  */
 function isAtRisk(held: HeldClaim): boolean {
   return !held.parent && (Boolean(held.claim.lostLeases) || hasFewAttempts(held))
@@ -144,7 +147,7 @@ function estimateBytes(payload: unknown): number {
       for (const member of object instanceof Map || object instanceof Set ? object.values() : Object.values(object))
         count(member)
   } catch {
-    // A getter has thrown, which is no reason to fail the delivery here.
+    // A getter of the payload has thrown. This is only a size estimate, so ignore the error.
   }
   return bytes
 }

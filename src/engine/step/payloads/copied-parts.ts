@@ -11,12 +11,17 @@ import type { HeldClaim } from '../../claim/held-claim.ts'
 import { type Fields, fieldsOf, hasFields, isSame } from './fields.ts'
 import { canRebuild, type Recorded, rebuild, withReferrers } from './rebuild.ts'
 
-/** The copy of each original, with the fields that the copy had at its start. */
+/**
+ * Maps each object of a payload that was replaced by a copy to that copy, with a snapshot of the copy's initial fields.
+ */
 type Copies = WeakMap<object, Recorded>
 
 const copiesOfParts = new WeakMap<HeldClaim, Copies>()
 
-/** Records that these copies have replaced their originals, on the claim `whole` and on each of its ancestors. */
+/**
+ * Records that objects in the payload of a part (such as one line of an order) were replaced by copies. The record is
+ * kept for the message `whole` that was split, and for each message or part that contains it.
+ */
 export function noteCopies(whole: HeldClaim | undefined, copies: ReadonlyMap<unknown, object>): void {
   if (!whole || copies.size === 0) return
   const known: Copies = copiesOfParts.getOrInsertComputed(whole, () => new WeakMap())
@@ -25,8 +30,8 @@ export function noteCopies(whole: HeldClaim | undefined, copies: ReadonlyMap<unk
 }
 
 /**
- * Returns a version of the payload that refers to the copies that steps have changed. Returns the payload itself if
- * there are none.
+ * Returns a version of the payload in which inner objects are replaced by the copies that user code has changed.
+ * Returns the payload itself if there are no such copies.
  */
 export function withCopiedParts(payload: unknown, whole: HeldClaim): unknown {
   const copies = copiesOfParts.get(whole)
@@ -47,8 +52,8 @@ export function withCopiedParts(payload: unknown, whole: HeldClaim): unknown {
 }
 
 /**
- * Returns the newest copy of an object that a step has changed. An unchanged copy is ignored, because any change to its
- * original probably came from other code, and must be kept.
+ * Returns the newest copy of `object` that user code has changed, if any. An unchanged copy is ignored: any change to
+ * the original then probably came from other code, and must be kept.
  */
 function changedCopyOf(object: object, copies: Copies): object | undefined {
   const copy = copies.get(object)

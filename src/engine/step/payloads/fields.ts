@@ -36,7 +36,10 @@ export function isStream(object: object): boolean {
   return Symbol.asyncIterator in object || 'bodyUsed' in object || (Symbol.iterator in object && 'next' in object)
 }
 
-/** Returns `undefined` for more than `max` fields. Calls no getter, because a getter may do work. */
+/**
+ * Returns a shallow snapshot of the object's fields, or `undefined` if it would have more than `max` entries. Calls no
+ * getter, because a getter may have side effects.
+ */
 export function fieldsOf(object: object, max = Number.POSITIVE_INFINITY): Fields | undefined {
   if (Array.isArray(object)) return object.length > max ? undefined : Array.from(object)
   if (Object.getPrototypeOf(object) !== Object.prototype) {

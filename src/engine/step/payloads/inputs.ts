@@ -22,33 +22,39 @@ import { hasFields } from './fields.ts'
 import { LARGE_RECORD, Original, SMALL_RECORD } from './original.ts'
 
 /**
- * What the next call gets: the `'same'` objects with their changes, a `'copy'` without the changes, or `'none'` because
- * the message is released.
+ * Which payload a repeated call gets: the `'same'` objects with the previous call's changes, a `'copy'` without those
+ * changes, or `'none'` because the message is released instead.
  */
 type NextInput = 'same' | 'copy' | 'none'
 
 const WARNINGS = { same: 'before-retry', copy: 'copied-payload', none: 'undone-change' } as const
 
-/** The payloads of the calls for one value. */
+/** Holds snapshots of the payloads of one message or batch, so that a repeated call can get them unchanged. */
 export class Inputs {
   readonly step: Step
-  /** The recorded payload of each member that a call has received. `undefined` if that payload was not recorded. */
+  /** The snapshot of each message's payload from before its first call. `undefined` if no snapshot was taken. */
   readonly #originals = new Map<HeldClaim, Original | undefined>()
-  /** The copies that replace the members' payloads. Usually `undefined`. */
+  /**
+   * For each message whose payload a failed call has changed, the unchanged copy that replaces that payload. Usually
+   * `undefined`.
+   */
   copies: Map<HeldClaim, object> | undefined
   /**
    * `true` if a call is still running after its `timeoutMs` and grace period, so it may change its payloads at any
    * time.
    */
   areInUse = false
-  /** The members that `#tryRestore` has checked since their last call. A later change comes from other code. */
+  /**
+   * The messages whose payloads `#tryRestore` has checked since their last call. If such a payload changes again, other
+   * code has changed it, not the user's function.
+   */
   #checked: Set<HeldClaim> | undefined
 
   constructor(step: Step) {
     this.step = step
   }
 
-  /** Records the members' payloads. Call it before each call of the user's function. */
+  /** Takes snapshots of the messages' payloads. Call it before each call of the user's function. */
   record(members: Deliveries): void {
     for (const member of members) {
       const { held, payload } = member
@@ -66,13 +72,17 @@ export class Inputs {
     return mapDeliveries(value, (each) => (copies.has(each.held) ? each.with(copies.get(each.held)) : each))
   }
 
-  /** Prepares a member's payload for a repeated call. Returns `false` if the member must be released instead. */
+  /**
+   * Prepares a message's payload for a repeated call, replacing it with an unchanged copy if necessary. Returns `false`
+   * if that is impossible, so that the message must be released instead.
+   */
   tryPrepare(member: AnyDelivery, repeat: Repeat): boolean {
     const { held, payload } = this.withCopies(member)
     if (!held.isHeld || !this.#originals.has(held)) return true
     const original = this.#originals.get(held)
-    // A repeat that the user asked for keeps the changes, which may record the call's progress. An emptied array is an
-    // exception, because it does not show how far the call got.
+    // If the user asked for the repeat, as with `retryInPlace`, keep the changes, because the function may note its
+    // progress in the payload. An array that was emptied is an exception, because it does not show how far the call
+    // got.
     const keepsChanges = repeat === 'asked' && !(Array.isArray(payload) && payload.length === 0)
     this.step.expectsRepeats = true
     if (!original) {
@@ -88,10 +98,10 @@ export class Inputs {
   }
 
   /**
-   * Handles changed objects that cannot be copied, such as a row with a `#private` field, in a split that cannot
-   * resume. Releasing the file at every failure could prevent it from ever finishing. So the file is released only in
-   * its first delivery, and this method then returns `false`. In later deliveries, the row's recorded fields are
-   * written back.
+   * Handles a changed payload that can be neither copied nor cheaply released. An example is a row with a `#private`
+   * field, from a file that is split without `resumable`. A release restarts that file, so a release at every failure
+   * could keep it from ever finishing. The file is therefore released only in its first delivery, and this method then
+   * returns `false`. In later deliveries, the row's original fields are written back into it.
    */
   #tryRestore(member: AnyDelivery, original: Original, repeat: Repeat): boolean {
     const { held } = member
@@ -115,8 +125,9 @@ export class Inputs {
   #replace(member: AnyDelivery, original: Original, repeat: Repeat): NextInput {
     const { held } = member
     const canRelease = repeat !== 'asked' && mayRelease(member)
-    // The search for a batch's bad member prefers a copy, because it would otherwise need a release each time it halves
-    // the batch.
+    // In an outage, or while the old call is still running, release the message instead of copying its payload. Other
+    // repeats prefer a copy. For example, the search for a batch's bad message would otherwise need a release each time
+    // it divides the batch.
     if (canRelease && (repeat === 'outage' || this.areInUse)) return 'none'
     if (isInBroadcast(held)) return canRelease || repeat === 'outage' ? 'none' : 'same'
     if (!mayHoldSharedObjects(member, repeat) || !original.hasChangedInnerData)
@@ -136,7 +147,10 @@ export class Inputs {
     return isExact ? 'copy' : 'same'
   }
 
-  /** Makes the step record larger payloads from now on, after a missing record has prevented a repeat. */
+  /**
+   * Makes this operator take snapshots of larger payloads from now on. Call it when a missing snapshot has forced a
+   * release.
+   */
   #recordMore(repeat: Repeat): void {
     if (repeat === 'asked') this.step.emptiesArrays = true
     else this.step.hasMissedRecord = true
@@ -144,22 +158,29 @@ export class Inputs {
 
   #maxSizeOf({ held, root, policies }: AnyDelivery, members: number): number {
     const { hasMissedRecord, expectsRepeats, emptiesArrays } = this.step
-    // Record everything. A release counts no attempt, so a message that always fails would never become a dead letter.
+    // Take a snapshot of any size. Without one, the message would be released at each failure. A release counts no
+    // attempt, so a message that always fails would never become a dead letter.
     if (emptiesArrays) return Number.POSITIVE_INFINITY
-    // If each failure released a message with finished parts, that message might never end.
+    // A missing snapshot has already forced a release. If a release would repeat finished rows of a split message,
+    // allow any size, or that message might never finish.
     if (hasMissedRecord) return wouldRepeatParts(held) ? Number.POSITIVE_INFINITY : LARGE_RECORD
-    // Even one release would repeat all finished parts that no cursor keeps.
+    // Some rows of this split message are finished, and that progress is not stored. Even one release would repeat them
+    // all, so a large snapshot is worth its cost.
     if (root.lease.partsDone > 0 && (members > 1 || policies.outages)) return LARGE_RECORD
     if (members > 1 || (held === root && wouldRepeatParts(held))) return Math.max(SMALL_RECORD, LARGE_RECORD / members)
-    // A message without finished work is usually released instead of repeated in place, so it needs no record.
+    // If no work on the message is finished yet, a failure usually requeues it instead of repeating the call, so it
+    // needs no snapshot.
     return expectsRepeats || held !== root || held.callsPassed > 0 || policies.inPlace ? SMALL_RECORD : 0
   }
 }
 
 /**
- * Whether the payload may contain a long-lived object, such as a session or a cache that an earlier step has added. A
- * copy of that object would lose the call's writes. One release reveals such objects, because they reappear in the next
- * delivery. A split needs that release only for its first row, because the second row reveals what the rows share.
+ * Whether the payload may contain a long-lived object, such as a session or a cache that an upstream operator has
+ * added. Such an object must not be copied, because the call's writes to the copy would be lost.
+ *
+ * If so, the message is released once. Long-lived objects are then recognised because they reappear in the next
+ * delivery. A message that is split into rows needs that release only for its first row, because from the second row on
+ * it is known which objects the rows share.
  */
 function mayHoldSharedObjects(member: AnyDelivery, repeat: Repeat): boolean {
   const { held, payload } = member
@@ -168,15 +189,20 @@ function mayHoldSharedObjects(member: AnyDelivery, repeat: Repeat): boolean {
   return payload !== held.payload || (member.policies.outages !== undefined && held.callsPassed > 0)
 }
 
-/** The branches of a `broadcast` share one payload, so a copy could lack the change of another branch. */
+/**
+ * Whether the claim is in a branch of a `broadcast`. The branches share one payload, so copying it for one branch could
+ * lose a change that another branch makes.
+ */
 function isInBroadcast(held: HeldClaim): boolean {
   return held instanceof PartClaim && !held.isItem && (held.index >= 0 || isInBroadcast(held.parent))
 }
 
 /**
- * Whether a member whose payload has changed may be released instead of repeated. The change recurs in each delivery,
- * so a release must not lose finished parts. Without `outlastOutages` the answer is no: such programs rely on the
- * repeat, and the change is often harmless, like the id that an ORM gives to an entity.
+ * Whether a message whose payload a failed call has changed may be released, instead of having its call repeated. The
+ * same may happen in every delivery, so the release must not lose finished rows of a split message.
+ *
+ * Without `outlastOutages` it is never released. Such programs rely on the repeated call, and the change is often
+ * harmless, like the id that an ORM gives to an entity.
  */
 function mayRelease(member: AnyDelivery): boolean {
   return member.policies.outages !== undefined && (!wouldRepeatParts(member.held) || cursorKeepsParts(member))

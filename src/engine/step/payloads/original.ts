@@ -15,31 +15,42 @@ import { type Fields, fieldsOf, hasFields, isData, isSame, isStream } from './fi
 import { canRebuild, rebuild, withReferrers } from './rebuild.ts'
 import { writeBack } from './write-back.ts'
 
-/** The size of a record is its number of names and values, plus this much for each inner object. */
+/**
+ * The size of a payload's snapshot is measured as its number of field names and values, plus this much for each inner
+ * object.
+ */
 const OBJECT_SIZE = 8
 /**
- * The size limit of a cheap record, about 30 rows. Such a record costs about as much as the engine's other work on a
- * call.
+ * The size limit for a cheap snapshot of a payload, about 30 rows. Such a snapshot costs about as much as the engine's
+ * other work on a call.
  */
 export const SMALL_RECORD = 600
-/** The size limit of a large record, about 10,000 rows. */
+/** The size limit for a large snapshot of a payload, about 10,000 rows. */
 export const LARGE_RECORD = 200_000
-/** A record also watches up to this many shared objects, each up to this size, in order to warn if they change. */
+/**
+ * A payload's snapshot also covers up to this many objects that it shares with other payloads, each up to this size.
+ * They are never copied, but a change to them causes a warning.
+ */
 const MAX_SHARED_SIZE = 50
 
 interface Owner {
   /**
-   * Identifies the owning message or part. Each record creates its own holder object, and uses it to recognise the
-   * objects that it has already visited.
+   * Identifies the message, or the part of a split message, whose payload owns the object. Each snapshot creates its
+   * own `holder`, and so can also recognise the objects that it has already visited.
    */
   readonly holder: { readonly path: string }
   readonly depth: number
 }
 
-/** The owner of each recorded object. `'large'` marks a shared object that has too many fields to watch. */
+/**
+ * Maps each object in a snapshot to the payload that owns it. `'shared'` means that several payloads hold it equally
+ * directly. `'large'` means that it is shared, and has too many fields to check for changes.
+ */
 const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 
 /**
+ * How a payload compares with its snapshot. Besides `'unchanged'`:
+ *
  * - `'changed'`: one of the payload's own objects has changed.
  * - `'unknown'`: the payload holds a stream, which a call may have read.
  * - `'shared'`: only an object that other payloads share has changed.
@@ -47,11 +58,17 @@ const owners = new WeakMap<object, Owner | 'shared' | 'large'>()
 export type PayloadState = 'unchanged' | 'changed' | 'unknown' | 'shared'
 
 interface CopyOptions {
-  /** The claim of which the payload is a part. */
+  /** If the payload is one part of a split message, such as a row: the claim of that message. */
   readonly whole: HeldClaim | undefined
-  /** Also copies instances of classes. An ORM may know an entity by its identity, so that is a last resort. */
+  /**
+   * Whether class instances are copied too. That is a last resort, because an ORM may recognise an entity by its
+   * identity.
+   */
   readonly withInstances: boolean
-  /** A call may still write to the payload, so the copy also replaces the unchanged data. */
+  /**
+   * `true` if a timed-out call is still running and may write to the payload. The objects that are unchanged so far are
+   * then copied too.
+   */
   readonly isInUse?: boolean
 }
 
@@ -69,10 +86,16 @@ export class Original {
   readonly parent?: Original | undefined
   readonly depth: number
   readonly isInInstance: boolean
-  /** The records of all inner objects, each after its parent. Only the record of a payload has them. */
+  /**
+   * The snapshots of all inner objects, each after its parent. Only the snapshot of the payload's top-level object has
+   * this list.
+   */
   #inner: { readonly records: readonly Original[]; readonly path: string } | undefined
 
-  /** Returns `undefined` if the record would exceed `maxSize`. `index` names a part of `held` that has no claim yet. */
+  /**
+   * Takes a snapshot of a payload. Returns `undefined` if it would exceed `maxSize`. Pass `index` if the payload is a
+   * row that is just being split off the message `held`, and has no claim of its own yet.
+   */
   static of(payload: object, maxSize: number, held: HeldClaim, index?: number): Original | undefined {
     const fields = fieldsOf(payload, maxSize)
     if (!fields) return undefined
@@ -103,8 +126,9 @@ export class Original {
   }
 
   /**
-   * Marks the inner objects as shared. Call it before a release: if the next delivery's payload contains one of them,
-   * that object outlives deliveries, and must not be copied.
+   * Marks the payload's inner objects as shared, so that they are never copied. Call it before releasing the message.
+   * Only a long-lived object, such as a cache, can appear again in the next delivery's payload, so the mark affects
+   * only those.
    */
   disown(): void {
     for (const each of this.#owned()) if (each !== this) owners.set(each.object, 'shared')
@@ -131,8 +155,9 @@ export class Original {
   }
 
   /**
-   * Returns the records of the changed objects that cannot be copied. Returns none if the payload contains a stream or
-   * an `EventEmitter`, such as a connection, whose fields reflect external state.
+   * Returns the snapshots of the changed objects that cannot be copied, so that the caller can undo the changes in
+   * place. Returns none if the payload contains a stream or an `EventEmitter`, such as a connection, whose fields
+   * reflect external state and must not be reset.
    */
   changesWithoutCopy(): Original[] {
     const owned = [...this.#owned()]
@@ -203,8 +228,8 @@ export class Original {
 }
 
 /**
- * Returns the inner objects to record. Class instances inside another instance are skipped, because the client of a
- * service refers to most objects of its process.
+ * Returns the inner objects to include in a snapshot. A class instance inside another instance is skipped, because
+ * following those references from, say, a database client would reach most objects of the process.
  */
 function childrenOf(fields: Fields, isInInstance: boolean): object[] {
   const children = fields.filter(hasFields)
@@ -220,8 +245,8 @@ function tryClaim(object: object, owner: Owner): boolean {
 }
 
 /**
- * Whether the message or part at `path` owns the object. A part also owns the objects of its message, and a message
- * owns the objects of its parts.
+ * Whether the payload identified by `path` owns the object. If a message is split into parts, such as rows, a part
+ * counts as owning the objects of its message, and the message as owning the objects of its parts.
  */
 function owns(path: string, object: object): boolean {
   const owner = owners.get(object)

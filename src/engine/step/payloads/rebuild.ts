@@ -12,8 +12,8 @@ export interface Recorded {
 }
 
 /**
- * Returns a map from each object to its copy. A reference between two of these objects becomes a reference between
- * their copies.
+ * Builds a new object from each snapshot, and returns a map from each original to its copy. A reference between two of
+ * the originals becomes a reference between their copies.
  */
 export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
   const copies = new Map<unknown, object>(records.map(({ object }) => [object, blankOf(object)]))
@@ -28,7 +28,10 @@ export function rebuild(records: readonly Recorded[]): Map<unknown, object> {
   return copies
 }
 
-/** Returns `records`, plus each record of `all` whose object refers to one of them, directly or indirectly. */
+/**
+ * Returns the snapshots in `records`, plus each snapshot in `all` whose object refers to one of their objects, directly
+ * or indirectly.
+ */
 export function withReferrers(records: readonly Recorded[], all: readonly Recorded[]): Recorded[] {
   const referrers = new Map<unknown, Recorded[]>(all.map(({ object }) => [object, []]))
   for (const each of all) for (const value of each.fields) referrers.get(value)?.push(each)
@@ -37,7 +40,10 @@ export function withReferrers(records: readonly Recorded[], all: readonly Record
   return [...found]
 }
 
-/** Whether a copy of the fields would work like the object. A connection or a class with a `#private` field has more state than that. */
+/**
+ * Whether a new object with the same fields would behave like this one. That is not so for an object with hidden state,
+ * such as a connection or an instance with a `#private` field.
+ */
 export function canRebuild(object: object): boolean {
   if (isStream(object) || object instanceof EventEmitter) return false
   const classes = classSourcesOf(object)
@@ -78,8 +84,8 @@ export function fill(copy: object, fields: Fields): void {
 }
 
 /**
- * Returns the properties that a record omits: getters, symbols, non-enumerable fields, and the named fields of a
- * collection. A copy gets their current values.
+ * Returns the properties that a snapshot omits: getters, symbols, non-enumerable fields, and extra named fields on an
+ * array, a `Map` or the like. A copy gets their current values.
  */
 function unrecordedOf(object: object): PropertyDescriptorMap {
   const all: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(object)

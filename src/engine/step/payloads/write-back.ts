@@ -7,7 +7,7 @@ import { isDate, isMap, isSet } from 'node:util/types'
 import type { Fields } from './fields.ts'
 import { fill } from './rebuild.ts'
 
-/** Gives an object its recorded fields again. A frozen object stays as it is. */
+/** Restores an object's fields from a snapshot. A frozen object stays as it is. */
 export function writeBack(object: object, fields: Fields): void {
   if (Array.isArray(object)) {
     Reflect.set(object, 'length', fields.length)
@@ -19,7 +19,7 @@ export function writeBack(object: object, fields: Fields): void {
   else writeProperties(object, fields)
 }
 
-/** Keeps getters, and runs no setter. */
+/** Replaces the object's properties with those of a snapshot. Accessor properties are kept, and no setter runs. */
 function writeProperties(object: object, fields: Fields): void {
   const descriptors = Object.getOwnPropertyDescriptors(object)
   for (const name of Object.keys(object)) Reflect.deleteProperty(object, name)

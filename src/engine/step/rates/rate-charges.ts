@@ -13,29 +13,35 @@ import { waitInLane } from '../../recovery/cooldowns/wait.ts'
 import type { Step } from '../step.ts'
 import { type RateGate, RatePayment } from './rate-window.ts'
 
-/** The state of one limit, or of one of its keys. */
+/** The counters of one `rateLimit` operator, or of one key in a `rateLimit` with `by`. */
 export interface Quota {
-  /** Counts the values that pass the operator, and the repeated calls. */
+  /** Counts the messages that pass the `rateLimit` operator itself, plus any repeated calls for them downstream. */
   readonly passes: RateGate
-  /** Counts all calls. */
+  /** Counts the calls that the next downstream operator actually makes, including repeats. */
   readonly calls: RateGate
-  /** Counts a value in both `passes` and `calls`. Absent if `passes` alone enforces the limit. */
+  /** Counts a message in both `passes` and `calls` at once. Absent if `passes` alone enforces the limit. */
   readonly passesAsCalls?: RateGate
-  /** When the latest known cooldown of any worker ends. Only a limit that is shared between workers has it. */
+  /**
+   * When the latest known pause after a `RetryAfter` ends, whichever worker started it. Only a limit that is shared
+   * between workers has this field.
+   */
   readonly coolsUntil?: number
-  /** When the pace allows the next value, at the earliest. */
+  /** Returns the earliest time at which the limit's even pacing lets the next message pass. */
   dueAt(now: number): number
   coolDown(ms: number, now: number): void
   /** Whether this quota has no state worth keeping, so that it could be replaced by a new one. */
   isIdle(now: number): boolean
 }
 
-/** The charges of the work on one value. */
+/** Counts the calls for one message or batch against the `rateLimit` operators that it has passed. */
 export class RateCharges {
   readonly #charges: ReadonlySet<RateCharge>
   #hasCalled = false
 
-  /** Takes the charges that no earlier step has taken. Returns `undefined` if there is none. */
+  /**
+   * Collects the rate limits that these messages have passed, and makes the operator `payer` responsible for obeying
+   * them. Limits that an earlier operator is already responsible for are left out. Returns `undefined` if none remain.
+   */
   static take(deliveries: Deliveries, payer: Step): RateCharges | undefined {
     let charges: Set<RateCharge> | undefined
     for (const delivery of deliveries) {
@@ -49,8 +55,9 @@ export class RateCharges {
   }
 
   /**
-   * Pays for a repeated call of a function without lanes, such as a `filter`. Its first call is free, but a repeat
-   * counts against the limit, and so also waits for the limit's cooldown.
+   * Counts a repeated call of a function such as a `filter` against the upstream rate limits, and returns a promise if
+   * the call must wait. The first call of such a function is not counted. Counting the repeat makes it wait while a
+   * limit is paused by a `RetryAfter`.
    */
   static payRepeat(delivery: DeliveryHandle<unknown>): Promise<void> | undefined {
     const charges = new RateCharges(new Set(delivery.passage.charges?.filter(({ payer }) => !payer)))
@@ -62,12 +69,15 @@ export class RateCharges {
     this.#charges = charges
   }
 
-  /** Pays for one call. Returns a promise if the call must wait. */
+  /** Counts one call against the rate limits. Returns a promise if the call must wait. */
   pay(deliveries: Deliveries): Promise<void> | undefined {
     return this.#pay(deliveries, this.#hasCalled ? ['passes', 'calls'] : ['calls'])
   }
 
-  /** Call it when no more calls follow. Drops the cost functions of the charges. */
+  /**
+   * Call it when no more calls follow for these messages. Drops the references to the functions that compute a call's
+   * cost.
+   */
   end(): void {
     for (const charge of this.#charges) charge.costOf = undefined
   }
@@ -84,7 +94,7 @@ export class RateCharges {
     })
   }
 
-  /** The charges of a call with these deliveries, each with its members. */
+  /** Maps each rate limit charge that applies to a call to the deliveries that carry it. */
   #of(deliveries: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
     const members = new Map<RateCharge, DeliveryHandle<unknown>[]>()
     for (const delivery of deliveries)
@@ -105,8 +115,8 @@ export class RateCharges {
 }
 
 async function waitFor(turns: readonly RatePayment[], deliveries: Deliveries): Promise<void> {
-  // With `autoAck` the message is already acked, so its call must still happen, and the end of its claim must not end
-  // the wait.
+  // Stop waiting when all claims have ended, except with `autoAck`. There the claim ends at once with the ack, and the
+  // call must still happen.
   const waiting = deliveries.filter(({ held }) => !held.options.autoAck)
   const allOver = waiting.length < deliveries.length ? [] : [Promise.all(waiting.map(({ held }) => held.whenOver()))]
   for (const turn of turns) {

@@ -5,11 +5,15 @@
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
-/** Costs that follow each other closely share an entry, so a window has about this many entries at most. */
+/**
+ * The sliding window keeps about this many entries at most. Calls that follow each other closely are added up in one
+ * entry.
+ */
 const MAX_ENTRIES = 1_000
 
 /**
- * With an even pace, up to this much delay is made up for afterwards. Otherwise each late timer would lower the rate.
+ * When calls are evenly spaced, a delay of up to this long is made up for by starting the next calls sooner. Otherwise
+ * each late timer would lower the rate.
  */
 const CATCH_UP_MS = 20
 
@@ -25,24 +29,27 @@ export interface Terms {
   readonly burst: number
 }
 
-/** Returns the time that a cost uses up: its share of `perMs`. */
+/** Returns the time that a call with this `cost` uses up under the rate limit: its share of `perMs`. */
 export function msOf({ limit, perMs }: Terms, cost: number): number {
   return (cost * perMs) / limit
 }
 
-/** How much unused time may be saved up for a burst. The first unit of a burst needs none, hence `burst - 1`. */
+/**
+ * How much idle time a rate limit may save up to allow a burst. The first call of a burst needs no saved time, hence
+ * `burst - 1`.
+ */
 export function burstMsOf(terms: Terms): number {
   return msOf(terms, terms.burst - 1)
 }
 
-/** A gate returns this from `delayMs` if it does not know the delay yet. It calls `wake` when it does. */
+/** A rate limit returns this from `delayMs` if it does not know the delay yet. It must call `wake` once it does. */
 export const UNTIL_WOKEN = Number.POSITIVE_INFINITY
 
-/** A rate limit at which payments wait in FIFO order. */
+/** A rate limit at which calls wait in FIFO order. */
 export interface RateGate {
-  /** The waiting payments, oldest first. */
+  /** The calls or messages that wait for this limit, oldest first. */
   readonly line: Set<RatePayment>
-  /** How long a cost must wait. */
+  /** Returns how long a call with this `cost` must wait before the limit allows it. */
   delayMs(cost: number, now: number): number
   add(cost: number, now: number): void
 }
@@ -60,21 +67,24 @@ export class RateWindow implements RateGate {
   #dueAt = Number.NEGATIVE_INFINITY
 
   /**
-   * With the pace `'even'`, each cost delays the next one by its share of `perMs`. With `'free'`, only the window
-   * limits.
+   * With the pace `'even'`, calls are spaced evenly: each delays the next by its share of `perMs`. With `'free'`, only
+   * the total within the sliding window is limited.
    */
   constructor(terms: Terms, pace: 'even' | 'free') {
     this.terms = terms
     this.pace = pace
   }
 
-  /** The earliest time at which the pace allows the next payment. */
+  /** Returns the earliest time at which the even spacing allows the next call. */
   dueAt(now: number): number {
     const earliest = now - burstMsOf(this.terms)
     return earliest - this.#dueAt > CATCH_UP_MS ? earliest : this.#dueAt
   }
 
-  /** Returns how long this cost must wait. A cost above the whole limit waits until the window is empty. */
+  /**
+   * Returns how long a call with this `cost` must wait. If the cost exceeds the whole limit, the call waits until the
+   * window is empty.
+   */
   delayMs(cost: number, now: number): number {
     const { limit, perMs } = this.terms
     const entries = this.#entries
@@ -110,7 +120,10 @@ export class RateWindow implements RateGate {
   }
 }
 
-/** One call or value that waits for rate limits. It pays at all its gates at once, after all earlier payments. */
+/**
+ * One call or message that waits for one or more rate limits. When it is first in line at all of them, and all allow
+ * it, its cost is counted against all of them at once.
+ */
 export class RatePayment {
   readonly #costs: readonly (readonly [RateGate, number])[]
   readonly #clock: Clock
@@ -122,7 +135,7 @@ export class RatePayment {
     this.#clock = clock
   }
 
-  /** Pays and returns `true` if that is possible without waiting. */
+  /** Counts the cost against the rate limits and returns `true`, if they allow that without waiting. */
   tryPay(): boolean {
     return this.#costs.every(([{ line }]) => line.size === 0) && this.#payOrDelayMs() <= 0
   }

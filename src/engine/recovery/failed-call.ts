@@ -15,17 +15,20 @@ import { meetRefusal, releaseOf } from './cooldowns/refusal.ts'
 import type { RefusedCall } from './cooldowns/rules.ts'
 
 /**
- * The object that makes a step's calls for one value. In its methods, `callNumber` counts the `retryInPlace` calls
- * within one delivery, starting at 1.
+ * The object that calls a user's function for one message or batch. In its methods, `callNumber` counts the
+ * `retryInPlace` calls within one delivery, starting at 1.
  */
 export type Caller = Calls<unknown>
 
 /**
  * Why a call is repeated. That decides whether the repeat may see the changes that the last call made to its payload.
  *
- * - `'asked'`: the user has asked for the repeat, so the payload may record the call's progress, and keeps its changes.
- * - `'outage'`: the call waits out an outage in its lane, and the message could wait in its store instead.
- * - `'needed'`: a batch is being searched for its bad member, or a release after a `RetryAfter` would waste work.
+ * - `'asked'`: the user has asked for the repeat, as with `retryInPlace`. The payload keeps its changes, because the
+ *   function may note its progress there.
+ * - `'outage'`: the call is waiting out an outage in the worker. If the payload has changed, the message can be
+ *   requeued instead.
+ * - `'needed'`: a failed batch is retried in groups to find its bad message, or releasing the message after a
+ *   `RetryAfter` would waste work.
  */
 export type Repeat = 'asked' | 'outage' | 'needed'
 
@@ -39,7 +42,7 @@ export class FailedCall {
   /** Set if the error is a `RetryAfter`. */
   readonly refusal: RefusedCall | undefined
   readonly unsettled: Deliveries
-  /** The members that are settled or aborted. */
+  /** The call's messages that are already settled or aborted. */
   readonly others: Deliveries
 
   constructor(caller: Caller, members: Deliveries, thrown: unknown, number: number) {
@@ -53,12 +56,15 @@ export class FailedCall {
     this.others = without(members, this.unsettled)
   }
 
-  /** Fails a member that does not run again. After a `RetryAfter`, releases it instead, without counting an attempt. */
+  /**
+   * Fails a message that will not be called again. After a `RetryAfter`, releases it instead, without counting an
+   * attempt.
+   */
   readonly end: Settle = (member) => fail(member, this.error, this.refusal && releaseOf(member, this.refusal))
 
   /**
-   * Handles a `RetryAfter`: repeats the call after the wait, or releases the members. `onGoBack` is called before a
-   * release.
+   * Handles a `RetryAfter`: either repeats the call after the wait, or releases its messages. `onGoBack` is called
+   * before a release.
    */
   async waitOut(refusal: RefusedCall, onGoBack?: () => void): Promise<unknown> {
     const { caller, unsettled, number } = this
@@ -71,7 +77,10 @@ export class FailedCall {
   }
 }
 
-/** Calls the function again. A message that was aborted, stopped or blocked meanwhile is released instead. */
+/**
+ * Calls the user's function again. A message is released instead if it was aborted meanwhile, its consumer is shutting
+ * down, or a cooldown or an open circuit now blocks it.
+ */
 export async function runAgain(
   caller: Caller,
   members: Deliveries,
@@ -88,8 +97,8 @@ export async function runAgain(
 }
 
 /**
- * Whether a member should still be called again. A part is, even while a shutdown drains, because its release would
- * repeat other work on its message.
+ * Whether the function should still be called again for this message. During a shutdown it is not, except for a row of
+ * a split message whose release would repeat the message's finished rows.
  */
 function isWanted({ held, isHeldBack }: AnyDelivery): boolean {
   return (!held.isStopping || wouldRepeatParts(held)) && !held.abortReason && !isHeldBack

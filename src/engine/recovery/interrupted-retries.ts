@@ -16,7 +16,10 @@ export class InterruptedRetries {
   #waitMs: number | undefined
   #keepsAgainAt = Number.NEGATIVE_INFINITY
 
-  /** Returns the call number with which this delivery starts: 1, or the remembered number. */
+  /**
+   * Returns the number of this delivery's first call, for counting towards the `retryInPlace` limit. It is 1, unless a
+   * count was remembered from an earlier delivery.
+   */
   firstCallOf(members: Deliveries): number {
     const name = this.#nextCalls.size > 0 && nameOf(members)
     return (name && this.#nextCalls.get(name)) || 1
@@ -28,11 +31,11 @@ export class InterruptedRetries {
   }
 
   /**
-   * Remembers the next call number of a released message. Also call it if another message's cooldown releases this one
-   * before its next retry.
+   * Remembers how many `retryInPlace` calls a message has used, when it is about to be released. Also call it if
+   * another message's `RetryAfter` releases this one before its next retry.
    *
-   * The step saves only one count for each cooldown, as if it had a single lane. So a poison message eventually becomes
-   * a dead letter, but an outage does not dead-letter all messages at once.
+   * Only one message's count is saved during each `RetryAfter` delay, however high the concurrency is. So a poison
+   * message eventually becomes a dead letter, but an outage does not dead-letter all messages at once.
    */
   keep(members: Deliveries, callNumber: number): void {
     const [first] = members
@@ -45,8 +48,8 @@ export class InterruptedRetries {
 }
 
 /**
- * Returns the key under which a count is kept, or `undefined` unless the call is for a single message or part that
- * keeps coming back.
+ * Returns the map key under which a message's count of retries is kept. Returns `undefined` for a batch, and for a
+ * message that has not yet come back often.
  */
 function nameOf([only, second]: Deliveries): string | undefined {
   if (!only || second || !hasReturnedOften(only.held)) return undefined

@@ -27,11 +27,11 @@ import type { RefusedCall } from './cooldowns/rules.ts'
 import { type Caller, FailedCall, type Repeat, runAgain, waitForRetry } from './failed-call.ts'
 import { OutageLane } from './outages/outage-lane.ts'
 
-/** Recovers the calls of a step for one value. */
+/** Handles the failed calls of one operator for one message or batch. */
 export class Recovery {
   readonly caller: Caller
   #search: BatchSearch | undefined
-  /** Absent until a call of this consumer has met an outage. */
+  /** Holds the messages that wait out an outage here. Absent until a call of this consumer has failed in an outage. */
   #lane: OutageLane | undefined
 
   constructor(caller: Caller) {
@@ -44,8 +44,8 @@ export class Recovery {
   }
 
   /**
-   * Handles a failed call. Resolves when its members are settled or have been passed downstream. Rejects with the error
-   * if the call had no delivery that could fail.
+   * Handles a failed call. Resolves when its messages are settled or have been passed downstream. Rejects with the
+   * error if the call's input was a plain value, so that there is no message to fail.
    */
   async recover(members: Deliveries, thrown: unknown, callNumber: number): Promise<void> {
     if (isMemberErrors(thrown)) return this.search.onMemberErrors(thrown, callNumber)
@@ -62,8 +62,8 @@ export class Recovery {
   }
 
   /**
-   * Handles the failure of a single message: retries it in place, or fails it. `message` is the only unsettled member
-   * of the call, or has already ended.
+   * Handles the failure of a single message: retries it in place, or fails it. If the call was for a batch, `message`
+   * is its only unsettled message, or has already ended.
    */
   async recoverMessage(message: AnyDelivery, call: FailedCall): Promise<unknown> {
     const { error, refusal, number } = call
@@ -79,39 +79,44 @@ export class Recovery {
   }
 
   /**
-   * Settles a member as the failure policies have decided. In an outage, the member may stay in its lane instead, and
-   * `outlast` then calls it again.
+   * Settles a failed message as the failure policies have decided. In an outage, the message may keep its concurrency
+   * slot instead, and `outlast` then calls the function again.
    */
   fail(member: AnyDelivery, error: unknown, decision: Decision): Promise<unknown> | undefined {
     const { caller } = this
-    // A message without finished work waits in its store. Skip `tryPrepare` for it, which would make the step record
-    // all later payloads.
+    // In an outage, a message may wait here only if a requeue would repeat finished work. Check that before
+    // `tryPrepare`, which makes the operator take snapshots of all later payloads.
     if (isOutage(decision) && !isFresh(member) && caller.inputs.tryPrepare(member, 'outage'))
       return void this.#laneOf().onOutage(member, error, decision)
     return caller.settle([member], () => fail(member, error, decision), error)
   }
 
   /**
-   * Call it before each call. Returns the members that may be called now, and requeues those that must wait for an
-   * outage to end.
+   * Call it before each call of the user's function. Returns the messages that may be processed now, and requeues those
+   * that must wait for an outage to end.
    */
   admit(members: Deliveries): Deliveries {
     return this.#laneOf().admit(members)
   }
 
-  /** Repeats the call for the members that wait out an outage in this lane. Returns a promise only if members may be waiting. */
+  /**
+   * Keeps repeating the call for the messages that wait out an outage in their concurrency slot, until none is left.
+   * Returns a promise only if there may be such messages.
+   */
   outlast(): Promise<unknown> | undefined {
     return this.#lane && this.#callUntilNoneStays(this.#lane)
   }
 
   /**
-   * Tries to let the members wait out a `RetryAfter` in their lane. Returns the kind of the repeat, or `undefined` if
-   * they cannot stay. `isAsked` says that the user has asked for the repeat.
+   * Tries to let the messages wait out a `RetryAfter` in their concurrency slot, so that the call can be repeated.
+   * Returns the kind of that repeat, or `undefined` if they must be released. `isAsked` is `true` if the user has asked
+   * for a retry in place.
    */
   tryStay(members: Deliveries, refusal: RefusedCall, isAsked: boolean | undefined): Repeat | undefined {
     const { isBatch, inputs, step } = this.caller
-    // The repeat of a part gets the changed payload, because programs note their progress there. Without that note, a
-    // part that is larger than its quota would never end.
+    // For a row of a split message, the repeated call gets the payload with the failed call's changes, because programs
+    // note their progress there. Without that note, a row that needs more calls than the service's quota allows would
+    // start over for ever.
     const keepsChangedPayload = !isBatch && (isAsked ?? members[0]?.held instanceof PartClaim)
     const repeat = keepsChangedPayload ? 'asked' : 'needed'
     const mayRepeat = (): boolean => members.every((member) => inputs.tryPrepare(member, repeat))
@@ -124,7 +129,8 @@ export class Recovery {
     while (lane.staying.length > 0) {
       const staying = new Set(lane.staying.map(({ held }) => held))
       const members = caller.deliveries.filter(({ held }) => staying.has(held))
-      // Reset the batch search, because a `RetryAfter` of the previous round does not apply to this one.
+      // Discard the state of the search for a bad message in the batch. It may remember a `RetryAfter` from the
+      // previous round of calls, which no longer applies.
       this.#search = undefined
       result = await caller.attemptAfter(caller.lendLane(members, lane.nextRound()), members, 1, 'outage')
     }

@@ -9,18 +9,30 @@
 import type { StoredSplit } from '../store/stored-cursor.ts'
 
 type Stored = Pick<StoredSplit, 'setAside' | 'setAsideIds' | 'formerIds' | 'forgiven'>
-/** One set-aside part. `item` is a hash of the item's content, without its index. */
+/**
+ * One row that `setAside` has moved to another queue: its position in the message, and its id in that queue. `item` is
+ * a hash of the row's content.
+ */
 type Entry = readonly [index: number, id: string, item?: number]
 
-/** The most ids that the cursor stores. Each lease renewal sends the whole cursor, and each id adds 70 bytes to it. */
+/**
+ * The most ids of set-aside rows that are saved with the message's progress. Each lease renewal sends that whole
+ * progress to the store, and each id adds 70 bytes.
+ */
 const MAX_STORED_IDS = 1_000
 
 export class BadParts {
   #count: number
-  /** How many parts were bad when the message last became a dead letter for `setAside.max`. */
+  /**
+   * How many rows had been set aside when the message last became a dead letter for exceeding `setAside.max`. They no
+   * longer count towards that limit.
+   */
   #forgiven: number
   #entries: Entry[]
-  /** The ids and hashes of items that were set aside before `forgetFrom`, and have not been set aside again since. */
+  /**
+   * The ids and content hashes of rows that were set aside earlier, but must be processed again because the input has
+   * changed (see `forgetFrom`). A row that is set aside again reuses its id from here.
+   */
   #former: (readonly [id: string, item: number])[]
 
   constructor({ setAside = 0, setAsideIds = [], formerIds = [], forgiven = 0 }: Stored = {}) {
@@ -34,12 +46,12 @@ export class BadParts {
     return this.#count
   }
 
-  /** How many parts count towards `setAside.max`. */
+  /** How many of the message's set-aside rows count towards `setAside.max`. */
   get unforgiven(): number {
     return this.#count - this.#forgiven
   }
 
-  /** The ids of the set-aside parts, ordered by index. */
+  /** The ids that the set-aside rows have in their new queue, in the order of the rows. */
   get ids(): string[] {
     return this.#sorted().map(([, id]) => id)
   }
@@ -50,20 +62,23 @@ export class BadParts {
   }
 
   /**
-   * Returns the id under which this item was set aside before. Each id is returned only once, so two equal items keep
-   * two ids.
+   * Returns the id under which a row with the content hash `item` was set aside before, if any. Each id is returned
+   * only once, so two equal rows keep two ids.
    */
   takeFormerId(item: number): string | undefined {
     const at = this.#former.findIndex(([, other]) => other === item)
     return at < 0 ? undefined : this.#former.splice(at, 1)[0]?.[0]
   }
 
-  /** Resets the count for `setAside.max`, so that a requeued dead letter does not fail again at its next bad part. */
+  /**
+   * Resets the count for `setAside.max`, so that a dead letter that is requeued does not fail again at its next bad
+   * row.
+   */
   forgive(): void {
     this.#forgiven = this.#count
   }
 
-  /** Forgets the set-aside parts from this index on, because they will run again. */
+  /** Forgets the set-aside rows from the index `first` on, because those rows will be processed again. */
   forgetFrom(first: number): void {
     const kept = this.#entries.filter(([index]) => index < first)
     this.#count = Math.min(first, this.#count - (this.#entries.length - kept.length))

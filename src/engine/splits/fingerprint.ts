@@ -24,14 +24,14 @@ const KINDS = { text: -1, number: -2, other: -3, bytes: -4, list: -5, fields: -6
 const bitsOfNumber = new DataView(new ArrayBuffer(8))
 
 /**
- * Returns the fingerprint by formula 1. Throws a `PipelineError` if the item's content cannot be read, because a
- * changed item would otherwise count as finished.
+ * Hashes an item, such as a row, and its index with the older of the two formulas (formula 1). Throws a `PipelineError`
+ * if the item's content cannot be read, because a changed item would then be mistaken for a finished one.
  */
 export function fingerprintOf(index: number, item: unknown): number {
   return new Hash(undefined).add(index, 0).add(item, 0).digest()
 }
 
-/** Hashes the items of one delivery. */
+/** Hashes the items, such as rows, into which one delivery of a message is split. */
 export class Fingerprints {
   readonly formula: 1 | 2
   readonly #large = new LargeValues()
@@ -40,7 +40,7 @@ export class Fingerprints {
     this.formula = formula
   }
 
-  /** Throws as `fingerprintOf` does. */
+  /** Returns the hash of an item and its index. Throws a `PipelineError` if the item's content cannot be read. */
   of(index: number, item: unknown): number {
     return this.formula === 1 ? fingerprintOf(index, item) : new Hash(this.#large).add(index, 0).add(item, 0).digest()
   }
@@ -55,7 +55,7 @@ class LargeValues {
   #text = ''
   #ofText = 0
 
-  /** Returns `undefined` for a small value. */
+  /** Returns the cached hash of a large value, computing it if necessary. Returns `undefined` for a small value. */
   hashOf(value: string | object, depth: number): number | undefined {
     if (typeof value === 'string') return value.length > MAX_SMALL_SIZE ? this.#hashOfText(value) : undefined
     if (!this.#ofObjects.has(value) && roomAfter(value, MAX_SMALL_SIZE, depth) < 0)
@@ -90,7 +90,10 @@ class Hash {
   #low = 1
   #high = 2
 
-  /** `large` is the cache of large values for formula 2, and `undefined` for formula 1. */
+  /**
+   * `large` caches the hashes of large inner values. It is `undefined` for the older formula 1, which does not hash
+   * them separately.
+   */
   constructor(large: LargeValues | undefined) {
     this.large = large
   }

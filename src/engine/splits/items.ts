@@ -7,13 +7,16 @@ import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
 
 export type Items<R> = Iterable<R> | AsyncIterable<R>
 
-/** A synchronous or asynchronous iterator over the items of a split. */
+/**
+ * A synchronous or asynchronous iterator over the items, such as rows, that the user's function has returned for one
+ * message.
+ */
 export interface ItemReader {
   readonly isAsync: boolean
   next(): IteratorResult<unknown> | PromiseLike<IteratorResult<unknown>>
   /**
-   * Frees the underlying file or socket, even while `next` is pending. A generator stops only at its next `yield`.
-   * `undefined` for an array.
+   * Frees the underlying file or socket, even while `next` is pending. A generator stops only at its next `yield`. It
+   * is `undefined` for an array, which has nothing to free.
    */
   readonly close: (() => unknown) | undefined
 }
@@ -48,8 +51,8 @@ export function readerOf(returned: unknown, operator: string | undefined): ItemR
 }
 
 /**
- * Throws unless `items` is an iterable object. Strings and `Buffer`s are rejected too, because a user does not want a
- * part for each character or byte.
+ * Throws unless `items` is an iterable object. Strings and `Buffer`s are rejected too, because a user does not want
+ * each character or byte to be processed separately.
  */
 function checked(items: unknown, operator: string | undefined): Items<unknown> {
   const refuse = (found: string): never => {

@@ -18,7 +18,10 @@ import type { StoredSplit } from '../store/stored-cursor.ts'
 
 export type Owner = Pick<StoredSplit, 'name' | 'among' | 'at'>
 
-/** Describes a split that a message is about to enter. `later` are the splits downstream of it. */
+/**
+ * Returns the identity under which a resumable `mapParts` stores its progress with a message. `later` lists the
+ * resumable `mapParts` operators downstream of it.
+ */
 export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later: readonly SplitCode[]): Owner {
   const earlier = root.lease.cursor.splits.flatMap(({ owner }) => (owner.name === name && codeOf(owner)) || [])
   const namesakes = later.filter((other) => other.name === name).map((other) => other.code)
@@ -26,8 +29,9 @@ export function ownerOf({ root }: AnyDelivery, { name, code }: SplitCode, later:
 }
 
 /**
- * Returns the stored progress of this split, or `undefined` if there is none or it is ambiguous, so that the parts run
- * again. Warns if a unique `name` would have resolved the ambiguity.
+ * Returns the progress that this operator has stored with the message. Returns `undefined` if there is none, or if it
+ * is unclear which entry is this operator's, so that all rows are processed again. Warns if a unique `name` option
+ * would have resolved that.
  */
 export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | undefined {
   const entries = whole.root.lease.cursor.unresumed.filter(({ name }) => name === owner.name)
@@ -39,8 +43,8 @@ export function findProgress(whole: AnyDelivery, owner: Owner): StoredSplit | un
 }
 
 /**
- * Whether an entry belongs to this split. Upstream splits have already taken their entries, so `count` entries are left
- * for this split and the later ones.
+ * Whether a stored progress entry belongs to the operator `owner`. `count` is the number of entries with the same name
+ * that upstream operators have not taken.
  */
 function isOwn(entry: StoredSplit, owner: Owner, count: number): boolean {
   const { among: now, at = 0 } = owner
@@ -53,7 +57,10 @@ function isOwn(entry: StoredSplit, owner: Owner, count: number): boolean {
   return isInPlace ? entry.at === at : hasSameCode(entry, owner)
 }
 
-/** Whether both have the same code hash. A hash counts only if no other split of the same name has it too. */
+/**
+ * Whether two identities refer to an operator with the same code. That counts only if no other operator of the same
+ * name has that code too.
+ */
 function hasSameCode(one: Owner, other: Owner): boolean {
   return codeOf(one) === codeOf(other) && !hasTwin(one) && !hasTwin(other)
 }

@@ -18,7 +18,7 @@ import { weigh } from '../store/stored-result.ts'
 
 const WANTED = { isWanted: true }
 
-/** The bytes of all results of a message, also those of the parts of its parts. */
+/** The total size of the results collected for each split message, including the results of nested splits. */
 const bytesOf = new WeakMap<Claim, number>()
 
 export class PartResults {
@@ -32,13 +32,17 @@ export class PartResults {
   add({ index, isSplit }: PartClaim, result: unknown): void {
     if (index < 0) return
     const { claim, queue } = this.whole
-    // A `resultCodec` may compress, so only its output says whether the results fit.
+    // Do not add up sizes if the queue has a `resultCodec`. It may compress, so only its output shows whether the
+    // results fit.
     if (!isSplit && !queue.resultCodec && !this.#areTooLarge) bytesOf.set(claim, this.#bytes + (weigh(result) ?? 0))
     if (this.#areTooLarge) this.#byIndex = []
     else this.#byIndex[index] = result
   }
 
-  /** Acks the message, with one result for each of its `count` parts if any results were collected. */
+  /**
+   * Acks a message that was split into `count` parts, such as rows. If any results were collected, the message's result
+   * is an array with one element for each part.
+   */
   ack(count: number): Promise<unknown> {
     const { whole } = this
     if (this.#areTooLarge && !whole.parent)

@@ -38,7 +38,7 @@ function privateGettersOf(prototype: object | null): readonly string[] {
   return getters
 }
 
-/** Whether the item, or the first row in it, is of a class with private members. */
+/** Whether the value, or its first element if it is an array, is an instance of a class with `#private` members. */
 export function hasPrivateMembers(item: unknown): boolean {
   const row: unknown = Array.isArray(item) ? item[0] : item
   return typeof row === 'object' && row !== null && PRIVATE_ACCESS.test(String(row.constructor))

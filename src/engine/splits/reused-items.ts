@@ -7,12 +7,15 @@
  */
 import { hasSameFields, isPlain } from '../step/payloads/fields.ts'
 
-/** Watches the items of one call of a split. */
+/**
+ * Watches the items that the user's generator yields for one message, to detect an object that is reused with new
+ * content.
+ */
 export class ReusedItems {
   #last: unknown
   /**
-   * A copy of the last item. To save work, only the first object is copied, and any object that is yielded twice in a
-   * row.
+   * A shallow copy of the last item, to compare with if the same object is yielded again. To save work, only the first
+   * object is copied, and any object that is yielded twice in a row.
    */
   #copyOfLast: unknown
   #hasSeenObject = false

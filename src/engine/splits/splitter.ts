@@ -14,21 +14,21 @@ import type { ItemReader } from './items.ts'
 import type { Parts } from './parts.ts'
 
 /**
- * The splitter yields to the event loop after this long. Otherwise parts that never wait for I/O would keep lease
- * renewals from being sent.
+ * The iteration yields to the event loop after this long. Otherwise rows that are processed without any I/O would keep
+ * lease renewals from being sent.
  */
 const MAX_BUSY_MS = 5
 
 interface Outlet {
   readonly timer: LaneTimer | undefined
   readonly splitTurns: SplitTurns
-  /** Emits an item as a part. Returns a promise if the splitter must wait until downstream takes it. */
+  /** Emits an item downstream. Returns a promise if the iteration must wait until a downstream operator takes it. */
   put(item: unknown): Promise<void> | undefined
 }
 
 /**
- * Reads the items of one call. The call's timeout runs only while the splitter waits for an item, and restarts for each
- * item.
+ * Iterates over the items that the user's function has returned for one message. `timeoutMs` applies to each wait for
+ * the next item, and not to the time that downstream operators take.
  */
 export class Splitter {
   readonly items: ItemReader
@@ -86,8 +86,8 @@ export class Splitter {
   }
 
   /**
-   * Emits all items. Fulfils with `true` after the last one, and `false` if it stops early. It avoids needless
-   * `await`s, because a promise costs as much as a whole part.
+   * Emits all items. Resolves with `true` after the last one, and `false` if it stops early. It avoids needless
+   * `await`s, because one promise costs as much as all other engine work on an item.
    */
   async #passAll(): Promise<boolean> {
     while (this.#isWanted) {
@@ -97,7 +97,8 @@ export class Splitter {
       const { done, value } = isThenable(reading) ? await this.#timed(reading) : reading
       this.#isReading = false
       const item = !done && !this.items.isAsync && isThenable(value) ? await this.#timed(value) : value
-      // The steps downstream run from here on, also while the splitter yields to the event loop.
+      // For the performance report: from here on, the time belongs to the downstream operators, even while this loop
+      // yields to the event loop.
       this.outlet.timer?.enter('heldUp')
       if (done) return this.#closing === undefined
       if (!this.#isWanted) break
@@ -118,8 +119,8 @@ export class Splitter {
   }
 
   /**
-   * Waits for downstream without counting as running work. Otherwise this wait would look like a hang, and would hide
-   * the stall of a part that user code has dropped.
+   * Waits until downstream takes an item, without counting that time as running user code. Otherwise a long wait would
+   * look like a hanging function, and would suppress the warning about a row that user code has failed to ack.
    */
   async #idle(waiting: Promise<void>): Promise<void> {
     this.#isIdle = true
@@ -136,8 +137,8 @@ export class Splitter {
   }
 
   /**
-   * Closes the iterator after an abort. The splitter counts as running again in the same tick, so that a shutdown waits
-   * for a generator's `finally` block.
+   * Closes the user's iterator after an abort. It first marks the message as running user code again, in the same tick,
+   * so that a shutdown waits for a generator's `finally` block.
    */
   #interrupt(): void {
     this.#resumeWork()

@@ -20,19 +20,25 @@
 import type { PartCall, PartFailure } from '../claim/part-claim.ts'
 
 /**
- * A part is bad after this many failures. If a service fails one call in ten at random, only one good part in 100,000
- * fails that often.
+ * A row is taken for bad after this many failures. If a service fails one call in ten at random, only one good row in
+ * 100,000 fails that often.
  */
 const MAX_FAILURES = 5
-/** The most suspects that may wait to be overtaken. This limits how many calls are wasted during an outage. */
+/**
+ * The most failed rows of one message that may wait for a later call to succeed. Beyond that the message fails, which
+ * limits how many calls are wasted during an outage.
+ */
 const MAX_WAITING = 100
 
 export class Suspects {
-  /** For each step, the number of its latest call that has succeeded. */
+  /** For each operator, the sequence number of the latest call that has succeeded. */
   readonly #succeeded = new Map<PartCall['step'], number>()
-  /** The failures that no call has overtaken yet, by the index of their part. */
+  /** The failed rows after whose call no later call has succeeded yet, by index. */
   readonly #waiting = new Map<number, PartFailure>()
-  /** The unfinished parts that were overtaken, and how often each has run again in this delivery. */
+  /**
+   * The unfinished rows that failed although a later call succeeded, by index. The value is how often that has happened
+   * in this delivery.
+   */
   readonly #overtaken: Map<number, number>
   readonly #runAgain: (index: number) => void
 
@@ -45,15 +51,19 @@ export class Suspects {
     return [...this.#overtaken.keys()]
   }
 
-  /** The first waiting failure whose part was never overtaken, so that an outage may be its cause. */
+  /** The first failed row after which no call has ever succeeded, so that an outage may be the cause. */
   get unproven(): PartFailure | undefined {
     return [...this.#waiting.values()].find(({ part }) => !this.#overtaken.has(part.index))
   }
 
-  /** Classifies a failed part. `'failed'` means that the message must fail, as it would without `setAside`. */
+  /**
+   * Classifies a failed row: `'bad'` sets it aside, and `'suspect'` runs it again later. `'failed'` means that its
+   * message must fail, as it would without `setAside`.
+   */
   judge(failure: PartFailure): 'bad' | 'suspect' | 'failed' {
     const { part, call, isLastAttempt, isSingledOut } = failure
-    // The other parts have finished while this one waited, so none is left that could overtake it.
+    // `outlastOutages` has already blamed this row, because the other rows succeeded while it waited. None is left to
+    // give more evidence.
     if (isSingledOut && isLastAttempt) return 'bad'
     if ((this.#overtaken.get(part.index) ?? 0) + 1 >= MAX_FAILURES) return 'bad'
     if (this.#isOvertaken(call)) this.#onOvertaken(failure)
@@ -67,7 +77,10 @@ export class Suspects {
     for (const failure of this.#waiting.values()) if (this.#isOvertaken(failure.call)) this.#onOvertaken(failure)
   }
 
-  /** Runs the waiting suspects again, if each was overtaken before. Call it when no other part is left. */
+  /**
+   * Runs the waiting failed rows again, if for each of them a later call has succeeded at some time. Call it when no
+   * other row is left whose success could trigger that.
+   */
   runLastOnes(): void {
     if (!this.unproven) for (const failure of this.#waiting.values()) this.#onOvertaken(failure)
   }

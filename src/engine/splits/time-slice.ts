@@ -18,12 +18,15 @@ import type { Parts } from './parts.ts'
 
 /** A resumable split keeps its concurrency slot for at least this long, before it gives the slot to a waiting message. @limit A worker */
 const TIME_SLICE_MS = 5_000
-/** Each delivery repeats the set-up of its split, such as a download. So a time slice lasts at least this many times as long as that set-up. */
+/**
+ * Each delivery repeats the set-up in the user's function, such as a download. So a message keeps its concurrency slot
+ * at least this many times as long as that set-up took.
+ */
 const SET_UP_FACTOR = 10
 
 /**
- * Whether the message can be released in mid-split without repeating an earlier step, and without a risk of being
- * dropped. Call it before the split begins.
+ * Whether the message can be released halfway through its rows without repeating an upstream operator's work, and
+ * without a risk that the queue drops it. Call it before the splitting begins.
  */
 export function mayReleaseEarly(whole: AnyDelivery): boolean {
   // Under `dropOldest`, a full queue would drop the released message first, because it is the oldest.
@@ -31,18 +34,27 @@ export function mayReleaseEarly(whole: AnyDelivery): boolean {
 }
 
 export class TimeSlice {
-  /** Set when the split has given up its slot. Fulfils when the claim is over. Until then, no other message of its key starts. */
+  /**
+   * Set when the message has given up its concurrency slot. Resolves when its claim has ended. Until then, no other
+   * message of its key starts.
+   */
   ending: Promise<void> | undefined
   readonly #whole: AnyDelivery
   readonly #gate: KeyGate<unknown>
   readonly #parts: Parts
   readonly #mayRelease: boolean
   readonly #beganAt: number
-  /** When the split last asked the store whether other messages wait. */
+  /** When the store was last asked whether other messages are waiting. */
   #lookedAt = Number.NEGATIVE_INFINITY
-  /** When the split was asked for the first item of a page. `undefined` once that item has come. */
+  /**
+   * When the user's iterator was asked for the first item of a page, that is, at its start or after a checkpoint.
+   * `undefined` once that item has come.
+   */
   #pageAskedAt: number | undefined
-  /** How long the first item of the first page and of the latest page took. The difference is the set-up of the split. */
+  /**
+   * How long the first item of the first page and of the latest page took. The difference estimates the one-time set-up
+   * in the user's function.
+   */
   #firstPageMs: number | undefined
   #laterPageMs = 0
 
@@ -54,7 +66,10 @@ export class TimeSlice {
     this.#beganAt = this.#pageAskedAt = this.#now
   }
 
-  /** Call it after each item of an array. The split must wait for a returned promise. */
+  /**
+   * Call it after each item, if the user's function has returned an array. If this returns a promise, wait for it
+   * before the next item.
+   */
   onArrayItem(): Promise<void> | undefined {
     return this.#isOver(TIME_SLICE_MS) ? this.#endIfOthersWait('lend') : undefined
   }
@@ -68,7 +83,10 @@ export class TimeSlice {
     this.#pageAskedAt = undefined
   }
 
-  /** Call it after each checkpoint of an iterator or a stream. The split must wait for a returned promise. */
+  /**
+   * Call it after each checkpoint that the user's iterator or stream yields. If this returns a promise, wait for it
+   * before the next item.
+   */
   onCheckpoint(canResumeHere: boolean): Promise<void> | undefined {
     this.#pageAskedAt ??= this.#now
     const setUpMs = (this.#firstPageMs ?? 0) - this.#laterPageMs
@@ -87,7 +105,7 @@ export class TimeSlice {
 
   async #endIfOthersWait(way: 'release' | 'lend'): Promise<void> {
     const { held } = this.#whole
-    // A store that does not answer has its own warning, and the split then keeps its slot.
+    // If the store does not answer, keep the concurrency slot. An unreachable store causes its own warning.
     const stats = await held.queue.request((driver) => driver.stats(), { signal: held.signal }).catch(() => {})
     this.#lookedAt = this.#now
     if (!stats || !this.#hasOtherKeys(stats) || this.#parts.isDecided) return
@@ -95,7 +113,10 @@ export class TimeSlice {
     else this.#release()
   }
 
-  /** The next key gets the slot at once, while the open parts finish. */
+  /**
+   * Stops reading the message's rows, and gives its concurrency slot to the next key at once. The message is released
+   * when the rows already emitted have finished.
+   */
   #release(): void {
     const { held, key } = this.#whole
     const released = held.whenOver().then(() => this.#gate.releaseWaiting(key))
@@ -104,8 +125,8 @@ export class TimeSlice {
   }
 
   /**
-   * Whether the store has a ready message that could use this slot. The backlog of keys that already have a slot does
-   * not count.
+   * Whether the store has a ready message that could use this concurrency slot. The backlog of keys that already have a
+   * slot does not count.
    */
   #hasOtherKeys({ paused, ready, limited, largestKeys = [] }: QueueStats): boolean {
     const atWork = largestKeys.filter(({ key }) => this.#gate.wouldHold(key))

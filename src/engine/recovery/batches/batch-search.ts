@@ -30,18 +30,19 @@ import { GroupSize } from './group-size.ts'
 import type { MemberErrors } from './member-errors.ts'
 
 /**
- * A call number beyond any `retryInPlace` limit. The whole batch has already had those retries, so its groups get none.
+ * A call number beyond any `retryInPlace` limit. It is used when a failed batch is retried in smaller groups. The whole
+ * batch has already had its retries, so the groups get none.
  */
 const NO_RETRY = Number.POSITIVE_INFINITY
 
 export class BatchSearch {
   readonly caller: Caller
   /**
-   * Set after a call has got a `RetryAfter` and released its members. The remaining members are released in the same
-   * way.
+   * Set once the call for one group of the batch has got a `RetryAfter`, and its messages were released. The batch's
+   * remaining messages are then released with this function, without a call.
    */
   #goBack: Settle | undefined
-  /** Set while the groups of a failed call run. */
+  /** Set while a failed batch is being retried in smaller groups. */
   #groupSize: GroupSize | undefined
   #failedCalls = 0
 
@@ -50,18 +51,22 @@ export class BatchSearch {
   }
 
   /**
-   * Calls the function once for each group, instead of once for the whole batch, which would repeat an earlier search.
+   * Calls the user's function once for each group of a batch that contains messages which have failed before. One call
+   * for the whole batch would fail again, and restart the search for the bad message.
    */
   async resume(groups: readonly Deliveries[]): Promise<void> {
     const { failedBatches } = this.caller.step
-    // A member that a search has already isolated gets no retry in place, which could hit the rate limit again and
-    // again.
+    // A message that an earlier search has narrowed down to a group of one gets no `retryInPlace`, whose calls could
+    // hit the rate limit again and again.
     for (const group of groups)
       await this.#runGroup(group, group.length === 1 && failedBatches.hasAny(group) ? NO_RETRY : 1)
     failedBatches.forgetFinished(this.caller.deliveries)
   }
 
-  /** Handles one failed call. Resolves when its unsettled members have been settled or passed downstream. */
+  /**
+   * Handles one failed call for a batch, or for a group of its messages. Resolves when those messages have been settled
+   * or passed downstream.
+   */
   async narrowDown(call: FailedCall): Promise<void> {
     const { unsettled, refusal, error } = call
     const { failedBatches } = this.caller.step
@@ -74,16 +79,17 @@ export class BatchSearch {
     if (refusal) await call.waitOut(refusal, () => this.#onGoBack(call))
     else if (blamed.length === 0 && wasInterrupted(call)) await this.#runAgain(unsettled, call.number)
     else if (unsettled.length <= 1) await this.#handOver(call)
-    // The failure policies have already seen the error of the whole batch. A circuit breaker must not count it again
-    // for each group.
+    // A smaller group has failed too, so divide it further without asking the failure policies. They have already seen
+    // the error of the whole batch, and a circuit breaker must not count it again for each group.
     else if (isWhole && this.#groupSize) await this.#runInGroups(unsettled, error, this.#groupSize)
     else await this.#askPolicies(call, blamed)
     failedBatches.forgetFinished(unsettled)
   }
 
   /**
-   * Handles a call that returned a separate error for some members. The failure policies decide for each member, but a
-   * circuit breaker counts only one failure. The members that are retried share one call.
+   * Handles a call that has returned a separate error for some messages of a batch. The failure policies decide for
+   * each of those messages, but a circuit breaker counts only one failure. The messages that get a `retryInPlace` share
+   * one call.
    */
   async onMemberErrors(errors: MemberErrors, callNumber: number): Promise<void> {
     const limited = [...errors.keys()].filter((member) => cooldownMsOf(errors.get(member)) !== undefined)
@@ -120,12 +126,15 @@ export class BatchSearch {
     return this.caller.recovery.recoverMessage(member ?? (call.members[0] as AnyDelivery), call)
   }
 
-  /** Asks the failure policies of one member, and applies their decision to the whole call. */
+  /**
+   * Asks the failure policies about one message of a failed batch, and applies their decision to the whole call.
+   * `blamed` lists the messages that the error names, if any.
+   */
   async #askPolicies(call: FailedCall, blamed: Deliveries): Promise<unknown> {
     const { unsettled, error, number } = call
     const first = unsettled[0] as AnyDelivery
-    // Without a blamed member, skip the outage policy, because the failure of a whole batch says nothing about its
-    // first member.
+    // If the error names no message, the first one only stands in for the batch. Hide `outlastOutages` then, which
+    // would record the failure against that particular message.
     const decision = await decide(blamed[0] ?? withoutOutages(first), error, number)
 
     if (decision.kind === 'again') {
@@ -147,8 +156,9 @@ export class BatchSearch {
   }
 
   /**
-   * Handles an error that looks like an outage. If the members need different services, each service gets its own call.
-   * If they need one service and it is certainly down, no member is at fault, and all of them wait.
+   * Handles a batch's error that looks like an outage. If its messages need different services, the function is called
+   * separately for each service. If they all need one service, and it is certainly down, no message is at fault, and
+   * all of them wait.
    */
   async #onOutage(
     { unsettled, error, number }: FailedCall,
@@ -181,7 +191,10 @@ export class BatchSearch {
     this.#groupSize = undefined
   }
 
-  /** Calls the function for successive groups of the members. A group that fails recurses here through `narrowDown`. */
+  /**
+   * Calls the user's function for successive groups of the messages. A group that fails is divided again, because
+   * `narrowDown` calls this method for it.
+   */
   async #runInGroups(members: Deliveries, error: unknown, size: GroupSize): Promise<void> {
     // Report the error now. If every group succeeds, it would otherwise never be seen.
     reportBatch(members.slice(0, 1), error, members.length)
@@ -195,8 +208,8 @@ export class BatchSearch {
   }
 
   /**
-   * Calls the function for one group. That counts as progress for the whole batch, or the waiting members would exceed
-   * `maxLeaseMs`.
+   * Calls the user's function for one group of a failed batch. That counts as progress for all messages of the batch,
+   * or those still waiting for their group could exceed `maxLeaseMs`.
    */
   #runGroup(group: Deliveries, callNumber: number): Promise<unknown> {
     const now = group[0]?.held.queue.clock.now() ?? 0
@@ -222,8 +235,8 @@ export class BatchSearch {
 }
 
 /**
- * Returns the unsettled members that a `BatchError` names. It compares claims, because a function with a timeout gets
- * copies of the deliveries.
+ * Returns the unsettled messages that a `BatchError` names. It compares their claims, because a function with a timeout
+ * gets copies of the delivery objects.
  */
 function blamedBy({ thrown, unsettled }: FailedCall): Deliveries {
   if (!isBatchError(thrown)) return []
@@ -232,16 +245,16 @@ function blamedBy({ thrown, unsettled }: FailedCall): Deliveries {
 }
 
 /**
- * Whether the call may have failed only because one member was aborted by a shutdown, a cancel or a lost lease. The
- * other members are not at fault then.
+ * Whether a batch's call may have failed only because one of its messages was aborted by a shutdown, a cancel or a lost
+ * lease. The other messages are not at fault then.
  */
 function wasInterrupted({ unsettled, others }: FailedCall): boolean {
   return unsettled.length > 0 && others.some(mayHaveEndedCall)
 }
 
 /**
- * Whether this member's abort may have ended the call. A shutdown always may, because it can also close the clients
- * that the call uses. Any other abort reaches the call only through its signal.
+ * Whether the abort of this message may have made its batch's call fail. A shutdown always may, because it can also
+ * close the clients that the call uses. Any other abort may only if user code has asked for the message's signal.
  */
 function mayHaveEndedCall({ held: { abortReason, handlers } }: AnyDelivery): boolean {
   return abortReason instanceof CancelledError || (abortReason !== undefined && handlers.hasSignal)
@@ -260,7 +273,7 @@ function longerWait(one: unknown, other: unknown): unknown {
   return Number(cooldownMsOf(other)) > Number(cooldownMsOf(one)) ? other : one
 }
 
-/** Reports that these members of a failed call run again. */
+/** Reports that these messages were in a failed batch, and will be called again. */
 function reportBatch(members: Deliveries, error: unknown, batchSize: number, delayMs = 0): void {
   for (const member of members) report(member, error, { kind: 'again', delayMs }, { batchSize })
 }

@@ -14,7 +14,7 @@ import { indexesOf } from '../../claim/place.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 
 export class FailedBatches {
-  /** The size of the largest group in which each member may run. */
+  /** For each message from a failed batch, the size of the largest group in which it may run next. */
   readonly #sizes = new RecentMap<string, number>()
   #keepsRetriesApart = false
 
@@ -23,8 +23,8 @@ export class FailedBatches {
   }
 
   /**
-   * Records a failed group, so that its members next run in groups of half its size. With `retryInPlace`, the first
-   * failure may be transient, so the batch first runs whole once more.
+   * Records a failed batch or group, so that its messages next run in groups of half its size. With `retryInPlace`, the
+   * first failure may be transient, so the batch first runs whole once more.
    */
   add(members: Deliveries): void {
     const staysWhole = members[0]?.policies.inPlace && !this.hasAny(members)
@@ -44,16 +44,20 @@ export class FailedBatches {
     return this.#sizes.size > 0 && members.some((member) => this.#sizes.has(nameOf(member)))
   }
 
-  /** Returns the groups in which a batch must run, or `undefined` if it runs whole. */
+  /**
+   * Returns the groups into which a batch must be divided, because some of its messages have failed before. Returns
+   * `undefined` if it can run whole.
+   */
   divide(members: Deliveries): AnyDelivery[][] | undefined {
     const retries = this.#keepsRetriesApart ? members.filter(({ held }) => held.claim.attempt > 1) : []
-    // Do not separate the retries during a shutdown, which lets only one call begin.
+    // Call retried messages separately from new ones, except during a shutdown, when the second call could no longer
+    // begin.
     const isMixed = retries.length > 0 && retries.length < members.length && !members.some(isStopping)
     if (isMixed) return [retries, without(members, retries)].flatMap((each) => this.groupsOf(each))
     return this.hasAny(members) ? this.groupsOf(members) : undefined
   }
 
-  /** Cuts a batch into groups, and keeps its order. */
+  /** Cuts a batch into consecutive groups, so that no message is in a larger group than its earlier failures allow. */
   groupsOf(members: Deliveries): AnyDelivery[][] {
     const groups: AnyDelivery[][] = []
     let maxSize = 0

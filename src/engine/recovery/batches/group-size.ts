@@ -6,16 +6,19 @@
  * In a batch of 1,000 rows, one bad row costs about 20 calls, ten bad rows cost 130, and 1,000 bad rows cost 1,005.
  */
 
-/** A failed batch is subdivided at most this many times, so a good member is in at most six calls. */
+/** A failed batch is subdivided at most this many times, so a good message is in at most six calls. */
 const MAX_ROUNDS = 5
 
-/** Only this many recent bad members are considered, so that the groups grow again soon after a burst of failures. */
+/**
+ * Only this many of the latest bad messages influence the group size, so that the groups grow again soon after a burst
+ * of failures.
+ */
 const LATEST = 4
 
 export class GroupSize {
-  /** Into how many groups a failed call is divided: four, or more if the batch has over 1,024 members. */
+  /** Into how many groups a failed call is divided: four, or more if the batch has over 1,024 messages. */
   readonly #parts: number
-  /** How many members have succeeded before each of the latest bad members, and after the last. */
+  /** How many messages have succeeded before each of the latest bad messages, and after the last one. */
   #runs = [0]
 
   constructor(batchSize: number) {
@@ -24,7 +27,7 @@ export class GroupSize {
     this.#parts = parts
   }
 
-  /** Returns the size of the next group, after a call with `failed` members has failed. */
+  /** Returns the size of the next group to try, after a call with `failed` messages has failed. */
   after(failed: number): number {
     const bad = this.#runs.length - 1
     const good = this.#runs.reduce((sum, run) => sum + run)

@@ -7,19 +7,22 @@ import { hasKeyQueues } from '../../../contract/settings/settings-checks.ts'
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { StoreClaim } from '../../claim/store-claim.ts'
 
-/** The claims of one key, or of the whole queue, and their cooldown. */
+/** The claimed messages of one key, or of the whole queue, and the pause that a `RetryAfter` has started for them. */
 class Group {
   /** Each claim with its sequence number, in the order of arrival. */
   readonly claims = new Map<StoreClaim, number>()
-  /** The releases with a cooldown that the store has not confirmed. */
+  /** The messages whose release starts the pause in the store, until the store has confirmed that release. */
   readonly unconfirmed = new Set<StoreClaim>()
   /**
-   * The cooldown applies to the claims up to this sequence number. The store granted later claims when it already knew
-   * of the cooldown.
+   * The pause applies to the claims up to this sequence number. The store granted later claims when it already knew of
+   * the pause, so it must have ended there.
    */
   lastNumber = 0
   until = Number.NEGATIVE_INFINITY
-  /** How many calls the refused message had passed. This identifies the step that got the `RetryAfter`. */
+  /**
+   * How many calls the message that got the `RetryAfter` had already passed in the pipeline. That number identifies the
+   * operator that threw it.
+   */
   callsBefore = 0
 
   covers(held: StoreClaim, now: number): boolean {
@@ -30,11 +33,13 @@ class Group {
 export class ClaimGroups {
   readonly claims: Iterable<StoreClaim>
   /**
-   * When the last delay of a single refused message ends. A store without cooldowns can delay only the message itself.
+   * When the latest `RetryAfter` delay of an individual message ends. Such a delay is used if the backend cannot pause
+   * a whole key or queue.
    */
   delayedUntil = Number.NEGATIVE_INFINITY
   /**
-   * The groups by key. They exist only during a cooldown, so that a consumer without cooldowns pays nothing for them.
+   * The claimed messages, grouped by key. The groups exist only during a `RetryAfter` pause, so that they cost nothing
+   * otherwise.
    */
   #groups: Map<string | undefined, Group> | undefined
   #lastEnd = Number.NEGATIVE_INFINITY
@@ -44,7 +49,10 @@ export class ClaimGroups {
     this.claims = claims
   }
 
-  /** Starts a cooldown because of `cause`. Returns the claims to which it applies, in the order of their arrival. */
+  /**
+   * Starts a pause of `ms`, because the message `cause` got a `RetryAfter`. Returns the claimed messages to which the
+   * pause applies, in the order of their arrival.
+   */
   begin(cause: StoreClaim, ms: number): Iterable<StoreClaim> {
     if (!this.#groups) {
       this.#groups = new Map()
@@ -66,8 +74,8 @@ export class ClaimGroups {
   }
 
   /**
-   * Whether a cooldown blocks this message. A message that has already passed the rate-limited step continues.
-   * Otherwise each call that the service allows could be wasted.
+   * Whether a `RetryAfter` pause blocks this message. A message that has already passed the operator that threw the
+   * error is not blocked. Releasing it would waste a call that the rate-limited service has accepted.
    */
   holdBack(held: StoreClaim, callsPassed: number = held.callsPassed): boolean {
     if (!this.#groups) return false
@@ -77,7 +85,7 @@ export class ClaimGroups {
     })
   }
 
-  /** Whether the message was claimed before the store knew of a cooldown that is still active. */
+  /** Whether the message was claimed before the store knew of a `RetryAfter` pause that is still active. */
   isCooling(held: StoreClaim): boolean {
     return this.holdBack(held, 0)
   }
@@ -107,7 +115,10 @@ export class ClaimGroups {
   }
 }
 
-/** The keys whose cooldowns hold for this message. `undefined` stands for the whole queue. */
+/**
+ * Returns the keys whose `RetryAfter` pauses apply to this message: its own key, and `undefined`, which stands for the
+ * whole queue.
+ */
 export function cooldownKeysOf({ claim: { key } }: HeldClaim): (string | undefined)[] {
   return key === undefined ? [key] : [undefined, key]
 }

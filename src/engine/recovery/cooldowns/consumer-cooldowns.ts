@@ -57,7 +57,10 @@ export class ConsumerCooldowns {
     this.#nextArrival = undefined
   }
 
-  /** Call it just before a settlement other than an ack is sent. A release with `restMs` starts a cooldown. */
+  /**
+   * Call it just before a message is released, requeued or dead-lettered. A release with `restMs` comes from a
+   * `RetryAfter`, and pauses the message's key or queue for that long.
+   */
   onReturning(held: StoreClaim, command: Command): void {
     if (command.kind === 'requeue' && command.isWait) this.groups.onDelayed(held, command.delayMs)
     if (command.kind !== 'release' || command.restMs === undefined) return
@@ -74,7 +77,10 @@ export class ConsumerCooldowns {
     return (this.groups.holdBack(held) && !wouldRepeatParts(held)) || this.mustFollow(held)
   }
 
-  /** Whether the claim must be released to keep the order, even if its call has a result. See `followers.ts`. */
+  /**
+   * Whether this message must be released, even if it already has a result, because a `RetryAfter` has released an
+   * earlier message that it must not overtake. See `followers.ts`.
+   */
   mustFollow(held: StoreClaim): boolean {
     return this.followers.has(held)
   }

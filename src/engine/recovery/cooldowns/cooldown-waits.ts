@@ -9,16 +9,19 @@ import type { HeldClaim } from '../../claim/held-claim.ts'
 import { onceOver } from '../../claim/listener.ts'
 import { cooldownKeyOf, cooldownKeysOf } from './claim-groups.ts'
 
-/** The cooldown of one key, or of one queue. */
+/** The pause that a `RetryAfter` has started for one key or one queue, in one operator. */
 export class Cooldown {
   readonly clock: Clock
   end: number = Number.NEGATIVE_INFINITY
   /**
-   * The end of the cooldown that the store is given if a message is released. It is later than `end` if a shared
-   * `rateLimit` enforces the rest of the wait.
+   * If a message is released, the store pauses its key or queue until this time. It can be later than `end`, because
+   * calls in this worker may leave the rest of the wait to a shared `rateLimit`.
    */
   endInStore: number = Number.NEGATIVE_INFINITY
-  /** `true` if the waiting calls must stay in their lanes, so that no message is released because of this cooldown. */
+  /**
+   * `true` if the waiting calls must keep their concurrency slots until the pause ends, and their messages must not be
+   * released instead.
+   */
   isFinal = false
   /** `true` once a message was released with this cooldown, so that the store enforces it too. */
   isStored = false
@@ -36,8 +39,8 @@ export class Cooldown {
   }
 
   /**
-   * Whether a new call must wait. It stays `true` after the end until the timer has woken the waiting calls, which a
-   * new call must not overtake.
+   * Whether a new call must wait. It stays `true` after the pause has ended until the timer has woken the waiting
+   * calls, so that a new call cannot overtake them.
    */
   get isActive(): boolean {
     return this.#waits.size > 0 || this.leftMs > 0
@@ -63,7 +66,7 @@ export class Cooldown {
   }
 }
 
-/** One call that waits until no cooldown holds for its claims. */
+/** One call that waits until no `RetryAfter` pause applies to any of its messages. */
 class BlockedCall {
   readonly findCooldowns: () => Cooldown[]
   readonly onWait: (until: number) => void
@@ -96,8 +99,8 @@ class BlockedCall {
   }
 
   /**
-   * Re-evaluates the wait when a claim has ended, because the other members of a batch need not wait for that claim's
-   * key. Claims that end together cause only one re-evaluation.
+   * Re-evaluates the wait when one message of the batch has ended, because the other messages need not wait for that
+   * message's key. Messages that end together cause only one re-evaluation.
    */
   async onClaimEnded(): Promise<void> {
     if (this.#willReview) return
@@ -113,7 +116,7 @@ class BlockedCall {
 }
 
 export class CooldownWaits {
-  /** By queue and key. */
+  /** The `RetryAfter` pauses, keyed by queue name and message key. */
   readonly #cooldowns = new Map<string, Cooldown>()
   #usesSinceSweep = 0
 
@@ -121,7 +124,7 @@ export class CooldownWaits {
     return this.#cooldowns.size === 0
   }
 
-  /** Begins or prolongs the cooldown that a `RetryAfter` of this claim causes. */
+  /** Starts or extends the pause of this message's key or queue, after the message got a `RetryAfter`. */
   begin(held: HeldClaim, ms: number, isFinal: boolean, storeMs = ms): void {
     const { clock } = held.queue
     const cooldown = this.causedBy(held) ?? new Cooldown(clock)
@@ -136,7 +139,7 @@ export class CooldownWaits {
     return this.#cooldowns.get(nameOf(held, cooldownKeyOf(held)))
   }
 
-  /** The active cooldowns that hold for a claim. */
+  /** Returns the active `RetryAfter` pauses that apply to this message: that of its queue, and that of its key. */
   of(held: HeldClaim): Cooldown[] {
     this.#sweep()
     const keys = held.isHeld ? cooldownKeysOf(held) : []
@@ -156,8 +159,8 @@ export class CooldownWaits {
   }
 
   /**
-   * Deletes the cooldowns that have ended. It scans only once in as many uses as there are cooldowns, so the amortised
-   * cost is constant.
+   * Deletes the cooldowns that have ended. With n cooldowns, only every nth call scans them, so the amortised cost is
+   * constant.
    */
   #sweep(): void {
     if (++this.#usesSinceSweep < this.#cooldowns.size) return

@@ -17,23 +17,31 @@ const ENDED = Number.NEGATIVE_INFINITY
 
 export class Followers {
   /**
-   * The refused messages and their followers whose release is not confirmed yet, each mapped to the refused message.
+   * The messages that must return to the queue, until the store has confirmed that: each message that got a
+   * `RetryAfter`, and the later messages that must stay behind it. Each maps to the message that got the `RetryAfter`.
    */
   readonly #returning = new Map<StoreClaim, StoreClaim>()
-  /** For each message id, the delivery counts at which its release has thrown away a follower's result. */
+  /**
+   * For each message id, the deliveries (by count) in which releasing that message has also thrown away a later
+   * message's result.
+   */
   readonly #wasteful = new RecentMap<string, Set<number>>()
-  /** The keys whose releases have thrown away a follower's result. `undefined` stands for a queue without keys. */
+  /**
+   * The keys for which releasing one message has also thrown away a later message's result. `undefined` stands for a
+   * queue without keys.
+   */
   readonly #wastefulKeys = new RecentMap<string | undefined, true>()
   /**
-   * The keys with a release in progress, for which a claim request in flight may still bring later messages. Each maps
-   * to the time until which the store blocks that key.
+   * The keys whose messages are being released to keep their order. A claim request in flight may still bring later
+   * messages of these keys, which must be released too. Each key maps to the time until which the store pauses it.
    */
   readonly #keys = new Map<string | undefined, number>()
   #progress: PromiseWithResolvers<void> | undefined
 
   /**
-   * Marks the messages after `cause` as followers, and releases those that can go now. `neighbours` are the claims that
-   * share the cooldown of `cause`, in the order of their arrival.
+   * Call it when a `RetryAfter` releases the message `cause`. If the order matters, marks the later messages for
+   * release too, and releases those that no user code is working on. `neighbours` are the claimed messages of the same
+   * key or queue, in the order of their arrival.
    */
   follow(cause: StoreClaim, neighbours: Iterable<StoreClaim>, cooldownMs: number): void {
     if (!isInOrder(cause) || this.has(cause)) return
@@ -50,7 +58,7 @@ export class Followers {
     return this.#returning.size > 0 && this.#returning.has(held)
   }
 
-  /** How many releases of this message have thrown away a follower's result. */
+  /** How often releasing this message has also thrown away the result of a later message, to keep the order. */
   wastefulReleasesOf({ claim: { id } }: StoreClaim): number {
     return this.#wasteful.get(id)?.size ?? 0
   }
@@ -59,7 +67,7 @@ export class Followers {
     this.#wasteful.delete(id)
   }
 
-  /** Whether a release has ever thrown away a follower's result for this message's key. */
+  /** Whether, for this message's key, releasing one message has ever thrown away the result of a later one. */
   hasWasted(held: StoreClaim): boolean {
     return this.#wastefulKeys.has(cooldownKeyOf(held))
   }
@@ -68,8 +76,8 @@ export class Followers {
     if (this.#keys.size === 0) return
     for (const key of cooldownKeysOf(held).filter((key) => this.#keys.has(key))) {
       this.#returning.set(held, held)
-      // The store granted this message despite the cooldown, so `resume()` was called. Stop claiming for now, or each
-      // claim would bring the same messages.
+      // The store granted this message although it knew of the key's pause, so someone has called `resume()`. Stop
+      // claiming until the pending releases are confirmed, or each claim would bring the same messages back.
       if (!groups.isCooling(held)) this.#keys.set(key, ENDED)
     }
   }
@@ -105,8 +113,9 @@ export class Followers {
 }
 
 /**
- * Records in `root.path` which stages the message passes. Call it before a step works on the message `root`, or on its
- * part `held`.
+ * Records in `root.path` the stages (concurrent operators such as `mapPayload`) that a message passes. That path later
+ * decides which messages must keep their order. Call it before an operator works on the message `root`, or on its row
+ * `held`.
  */
 export function notePath(held: HeldClaim, root: StoreClaim, stage: StageOrder | undefined): void {
   if (held !== root && wouldRepeatParts(held)) root.path = 'parts'
@@ -114,9 +123,9 @@ export function notePath(held: HeldClaim, root: StoreClaim, stage: StageOrder | 
 }
 
 /**
- * Call it when a function without lanes, such as a `filter`, gets a `RetryAfter`. If that function has already started
- * on a later message of the key, the order is lost anyway. The message is then treated as unordered, because releasing
- * the later message would only waste its call.
+ * Call it when an operator without its own concurrency, such as an async `filter`, gets a `RetryAfter`. If that
+ * operator has already started on a later message of the key, the order of calls is lost anyway. The message is then
+ * treated as unordered, because releasing the later message too would only waste its call.
  */
 export function giveUpOrderIfOvertaken(root: StoreClaim): void {
   if (!isInOrder(root)) return
@@ -126,12 +135,15 @@ export function giveUpOrderIfOvertaken(root: StoreClaim): void {
     notePath(root, root, { order: 'unordered' })
 }
 
-/** Whether the message has entered an ordered stage, and no unordered stage since. */
+/**
+ * Whether the message has entered an operator that keeps its results in order, and since then none that may reorder
+ * messages.
+ */
 export function isInOrder({ path }: StoreClaim): boolean {
   return path !== 'parts' && path.findLast(({ order }) => order !== 'one-lane')?.order === 'ordered'
 }
 
-/** Whether a later message of the same key is waiting upstream of the stage that `cause` is in. */
+/** Whether a later message of the same key is waiting upstream of the operator that `cause` is in. */
 export function hasFollowerUpstream(cause: StoreClaim): boolean {
   const waitsUpstream = (other: StoreClaim): boolean =>
     other.isHeld && other.mayGoBack && other.path.length < cause.path.length && isOnSamePath(other, cause)
@@ -144,8 +156,8 @@ function laterOfKey(root: StoreClaim): StoreClaim[] {
 }
 
 /**
- * Whether `other` must keep its order with the given message. It need not if it is in another branch, in a handler, or
- * in the call of an unordered stage.
+ * Whether `other` must stay behind the given message, and so must be released with it. It need not if it is in another
+ * branch, if a handler is already working on it, or if an operator that ignores the order is.
  */
 function isOnSamePath(other: StoreClaim, { path: stages }: StoreClaim): boolean {
   const { path, step } = other

@@ -7,7 +7,10 @@
  */
 import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 
-/** How often a shutdown rechecks the waits, because another call or another worker may have extended a cooldown. */
+/**
+ * How often a shutdown rechecks whether the waiting calls can still start within `drainMs`. Another call or another
+ * worker may have extended their `RetryAfter` pause.
+ */
 const REVIEW_MS = 100
 
 export interface KnownWait {

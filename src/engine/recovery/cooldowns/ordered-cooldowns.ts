@@ -30,7 +30,10 @@ import { StepCooldowns } from './step-cooldowns.ts'
 import { UnfinishedCalls } from './unfinished-calls.ts'
 import { waitInLane } from './wait.ts'
 
-/** A key that wastes results spends its quota in this many rounds of calls. More rounds would waste less, but take longer. */
+/**
+ * If releases have thrown away results of a key, its calls are limited to about this fraction (1/n) of the service's
+ * quota at a time. A larger number would waste fewer results, but take longer.
+ */
 const ROUNDS_PER_QUOTA = 4
 
 export class OrderedCooldowns extends StepCooldowns {
@@ -43,7 +46,8 @@ export class OrderedCooldowns extends StepCooldowns {
 
   override tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
     const stay = super.tryStay(deliveries, refusal, mayRepeat)
-    // A call that stays until the cooldown ends wastes no result, so its key may use all lanes afterwards.
+    // A call that keeps its concurrency slot until the pause ends causes no release, and so throws away no later
+    // results. Its key therefore needs no limit on concurrent calls afterwards.
     for (const { held } of deliveries) {
       if (stay?.isFinal) this.calls.forgetQuota(held)
       else this.calls.onCooldown(held, refusal.queueMs)
@@ -52,24 +56,24 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * Whether the call waits out the whole cooldown in its lane. It does if a release has already wasted results of this
-   * key, so that the next release probably would too. The same must be true of every key that the consumer has claimed,
-   * so that the wait blocks no healthy key.
+   * Whether a call that got a `RetryAfter` waits out the whole pause in its concurrency slot. It does if releasing a
+   * message of this key has already thrown away later results, because the next release probably would too. The same
+   * must be true of every key that the consumer has claimed, so that the wait blocks no healthy key.
    */
   override staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
     const { followers, groups } = root.workload.cooldowns
     if (!isInOrder(root) || !followers.hasWasted(root) || groups.isCooling(root)) return false
-    // Another call of the key is already waiting out the whole cooldown. Releasing this message would release that one
-    // too, and the results between them would get out of order.
+    // Another call of the key is already waiting out the whole pause in its concurrency slot, so stay too. Releasing
+    // this message would also release that one, and the results between the two would get out of order.
     if (this.#hasFinalWait(root)) return true
     const blocksOthers = this.hasSeveralQueues || (cooldownKeyOf(root) !== undefined && queueMs > MAX_SHORT_WAIT_MS)
     return !blocksOthers && root.workload.claims.every((other) => followers.hasWasted(other))
   }
 
   /**
-   * Whether the call waits in its lane for now, because a later call of its key is running, or another call is waiting.
-   * Say message 1 waits for the call of 3, and then 3 is refused. Then 3 stays too, so that `leavesWithFollowers`
-   * decides for both.
+   * Whether a call that got a `RetryAfter` keeps its concurrency slot for now, because a later call of its key is still
+   * running, or another call is already waiting. Say message 1 is waiting for the call of message 3, and then 3 gets a
+   * `RetryAfter` too. Then 3 also stays, so that `leavesWithFollowers` can decide for both together.
    */
   override staysForLaterCall(member: AnyDelivery): boolean {
     if (!hasFollowers(member) || this.#hasFinalWait(member.held)) return false
@@ -78,8 +82,9 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * Whether a waiting message should now be released with its followers. Only the first waiting call of a key may
-   * decide that. If messages 1 and 3 both wait and 3 left first, its cooldown would release 1 as well.
+   * Whether a message that waits out a `RetryAfter` should now be released, together with the later messages of its
+   * key. Only the first waiting message of a key may decide that. If messages 1 and 3 both wait and 3 were released
+   * first, the pause that this starts would release 1 as well.
    */
   override leavesWithFollowers(delivery: AnyDelivery): boolean | undefined {
     if (!hasFollowers(delivery)) return undefined
@@ -93,25 +98,28 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * Whether the message stays in its lane because a later call of its key is in flight. Say message 1 is refused while
-   * the slow call of 2 runs. After releasing 1, the consumer could claim nothing until that call ends, not even for
-   * other branches, and the call would then run again. In its lane, 1 blocks no more than 2 does. So 1 stays, unless
-   * its key is piling up upstream, where other keys need the capacity.
+   * Whether a message that got a `RetryAfter` keeps its concurrency slot because a later call of its key is running.
+   *
+   * Say that happens to message 1 while the slow call of message 2 runs. If 1 were released, 2 would have to follow it.
+   * The consumer could claim nothing until 2's call ends, and that call would then have to run again. Keeping 1 blocks
+   * no more than 2 already does. So 1 stays, unless more messages of its key are piling up upstream, where other keys
+   * need the capacity.
    */
   #awaitsLaterCall(member: AnyDelivery): boolean {
     if (!this.calls.hasLaterInFlight(member.root)) return false
     return !(servesOthers(member, this) && hasFollowerUpstream(member.root))
   }
 
-  /** Whether another call of this claim's key is waiting out the whole cooldown in its lane. */
+  /** Whether another call of this message's key is waiting out the whole `RetryAfter` pause in its concurrency slot. */
   #hasFinalWait(held: HeldClaim): boolean {
     return this.cooldowns.of(held).some(({ isFinal }) => isFinal)
   }
 
   /**
-   * Whether the call must wait so that its key runs only a fraction of its quota at once. This applies to keys that
-   * have wasted results. Say sixteen calls run together, and the service allows five. They arrive in any order, so the
-   * service may refuse the first message, whose release wastes all five results.
+   * Whether this call must wait, so that its key uses only a fraction of the service's quota at once. It applies to
+   * keys whose results were thrown away before. Say sixteen calls run together, and the service allows five. They reach
+   * the service in any order, so it may reject the first message. To keep the order, all later messages are then
+   * released too, and the five results are wasted.
    */
   readonly #mustSpareQuota = (member: AnyDelivery): boolean => {
     const { held, root } = member
@@ -130,8 +138,8 @@ export class OrderedCooldowns extends StepCooldowns {
       if (this.isCooling(deliveries)) await this.#waitAndWatch(deliveries)
     }
     this.calls.setWaiting(deliveries, false)
-    // A cooldown of the queue began during the wait, and is about to release this message alone. The results of its followers would
-    // overtake it, so send it back together with them.
+    // During the wait, a `RetryAfter` has paused the queue, which is about to release only this message. The results of
+    // later messages would then overtake it. So release it here, in the way that releases those later messages too.
     for (const each of deliveries) {
       const { held, root } = each
       if (held.isHeld && root.isHeldBack && !root.mustFollow && hasFollowers(each))
@@ -140,8 +148,8 @@ export class OrderedCooldowns extends StepCooldowns {
   }
 
   /**
-   * Waits out the cooldown. Reconsiders a release whenever a call ends or begins to wait, and whenever a new message
-   * has arrived in the pipeline.
+   * Waits until the `RetryAfter` pause is over. Whenever a call ends or begins to wait, or a new message arrives, it
+   * checks again whether the waiting messages should be released instead.
    */
   async #waitAndWatch(deliveries: Deliveries): Promise<void> {
     const { root } = deliveries[0] as AnyDelivery
@@ -168,9 +176,10 @@ function hasFollowers({ held, root }: AnyDelivery): boolean {
 }
 
 /**
- * Adjusts a `RetryAfter` of a function without lanes that sits between a `rateLimit` with `by` and a `oneAtATime`. If
- * only the limit cooled down, the released message would come back behind the later messages that wait in that limit.
- * So the call waits in place if later results are waiting for it. Otherwise its queue cools down too.
+ * Adjusts how a `RetryAfter` is handled in an operator such as an async `filter`, if it sits between a `rateLimit` with
+ * `by` and a `oneAtATime`. Normally only that limit would pause, and the message would be released. It would then come
+ * back behind the later messages that wait in the limit, and break the order. So the call waits in place if later
+ * results are waiting for it. Otherwise its queue pauses too.
  */
 export function keepingOrder(refusal: RefusedCall, step: StepCooldowns): RefusedCall {
   if (!refusal.isForLimitOnly || step.stage?.order !== 'ordered') return refusal

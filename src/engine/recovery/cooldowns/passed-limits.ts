@@ -7,7 +7,10 @@
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 import type { RateCharge } from '../../delivery/passage.ts'
 
-/** Returns the rate limits that apply to the current call of these deliveries, each with the members that it covers. */
+/**
+ * Returns the rate limits that apply to the current call of these deliveries, each with the deliveries that have passed
+ * it.
+ */
 export function limitsOf(members: Deliveries): ReadonlyMap<RateCharge, Deliveries> {
   const limits = new Map<RateCharge, AnyDelivery[]>()
   for (const member of members)

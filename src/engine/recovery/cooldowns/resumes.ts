@@ -14,7 +14,7 @@ const ASK_EVERY_MS = 2_000
 
 interface Twin {
   readonly limits: readonly RateCharge[]
-  /** When the cooldown ends that the store has confirmed. */
+  /** When the key's pause in the store ends, once the store has confirmed that pause. */
   storedUntil: number
 }
 
@@ -22,7 +22,10 @@ export class Resumes {
   readonly #twins = new Map<string, Twin>()
   #timer: Timer | undefined
 
-  /** Records that these rate limits are cooling down for the message's key. The queue's own cooldown may follow. */
+  /**
+   * Records that a `RetryAfter` has paused these rate limits for the message's key. If the store then pauses that key
+   * too, a `resume()` must end both pauses.
+   */
   expect(root: StoreClaim, all: readonly RateCharge[]): void {
     const { key } = root.claim
     const limits = all.filter((limit) => limit.key === key)

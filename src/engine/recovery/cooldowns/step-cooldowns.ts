@@ -15,29 +15,38 @@ import { tryCut, waitInLane } from './wait.ts'
 
 export class StepCooldowns {
   readonly stage: StageOrder | undefined
-  /** `true` if even a message without finished work may wait in its lane, so that its call is repeated in place. */
+  /**
+   * `true` if this operator may repeat a call after a `RetryAfter` instead of releasing its message, even if a release
+   * would lose no finished work.
+   */
   readonly expectsRepeats: boolean = false
   protected readonly cooldowns = new CooldownWaits()
   readonly #waits = new WeakMap<HeldClaim, { readonly count: number; readonly firstAt: number }>()
   #firstQueue: HeldClaim['queue'] | undefined
   #hasSeveralQueues = false
 
-  /** `stage` describes how a stage orders its results. It is `undefined` for a handler. */
+  /**
+   * `stage` describes whether an operator such as `mapPayload` keeps its results in order. It is `undefined` for a
+   * handler.
+   */
   constructor(stage: StageOrder | undefined) {
     this.stage = stage
   }
 
-  // Only an ordered stage has these three rules. `ordered-cooldowns.ts` explains them.
+  // Only an operator that keeps its results in order has these three rules. `ordered-cooldowns.ts` explains them.
   staysForGood?(member: AnyDelivery, queueMs: number): boolean
   staysForLaterCall?(member: AnyDelivery): boolean
-  /** Returns `undefined` if a release of this delivery would take no other message along. */
+  /**
+   * Whether this waiting message should now be released together with the later messages of its key. Returns
+   * `undefined` if no later message would have to be released with it.
+   */
   leavesWithFollowers?(delivery: AnyDelivery): boolean | undefined
 
   get hasSeveralQueues(): boolean {
     return this.#hasSeveralQueues
   }
 
-  /** How often the step has let this claim wait, and how long ago the first wait began. */
+  /** How often this message has waited out a `RetryAfter` in this operator, and how long ago the first wait began. */
   waitsOf(held: HeldClaim): { readonly count: number; readonly sinceMs: number } {
     const now = held.queue.clock.now()
     const { count = 0, firstAt = now } = this.#waits.get(held) ?? {}
@@ -45,8 +54,9 @@ export class StepCooldowns {
   }
 
   /**
-   * Starts a cooldown and returns its terms if the deliveries should wait in their lane. The caller then repeats the
-   * call after `waitFor`. Returns `undefined` if they should be released.
+   * Call it after a `RetryAfter`. If the messages should wait in their concurrency slot, pauses their key in this
+   * operator, and returns the reason and the duration. The caller then awaits `waitFor`, and repeats the call. Returns
+   * `undefined` if the messages should be released.
    */
   tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
     const stay = reasonToStay(deliveries, refusal, this)
@@ -61,8 +71,8 @@ export class StepCooldowns {
   }
 
   /**
-   * Call this before each call of the step. Returns a promise if a cooldown holds the deliveries back. The waits of a key end in the
-   * order in which they began.
+   * Call this before each call of the user's function. Returns a promise if a `RetryAfter` has paused the key or the
+   * queue of these deliveries. The waits of one key end in the order in which they began.
    */
   waitFor(deliveries: Deliveries): Promise<void> | undefined {
     for (const { held, root } of deliveries) {
@@ -96,9 +106,9 @@ export class StepCooldowns {
   }
 
   /**
-   * Releases a waiting delivery if that loses no work. It is checked again whenever a part begins to wait. Say row 1 is
-   * refused while the call of row 2 still runs, so their file must stay. If row 2 is then refused too, a release loses
-   * nothing.
+   * Releases a message that is waiting out a `RetryAfter`, if that loses no work. This is checked again whenever
+   * another row of a split message begins to wait. Say row 1 gets a `RetryAfter` while the call of row 2 still runs, so
+   * their file must stay. If row 2 then gets one too, a release loses nothing.
    */
   protected leaveIfNothingIsLost(delivery: AnyDelivery): void {
     const { held, root } = delivery
@@ -117,8 +127,8 @@ export class StepCooldowns {
   }
 
   /**
-   * Ends a local cooldown if the store has granted this message although it knew of that cooldown. That means someone
-   * has called `resume()`.
+   * Ends this operator's own pause for a key if the store has granted this message although it knew of that pause. That
+   * means someone has called `resume()`.
    */
   #endIfResumed({ held, root }: AnyDelivery): void {
     for (const cooldown of this.cooldowns.of(held))

@@ -9,20 +9,20 @@ import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 import { cooldownKeyOf } from './claim-groups.ts'
 
 /**
- * If the service names no wait, the guessed wait is this fraction of the waits so far. So work resumes soon after a
- * short refusal.
+ * If a `RetryAfter` names no delay, the delay is guessed as this fraction of the time already waited. So work resumes
+ * soon after a short rate limit, and a long one causes few calls.
  */
 const GROWTH = 0.1
 const MAX_GUESS_MS = 60_000
 /**
- * A streak causes a warning after this long, if it has had `LASTING_WAITS` waits. It also expires after this long
- * without a refusal.
+ * A series of `RetryAfter` errors without a success causes a warning after this long, if it has had `LASTING_WAITS`
+ * waits. The series is also forgotten after this long without such an error.
  */
 export const LASTING_MS = 600_000
 const LASTING_WAITS = 10
 /**
- * When this many keys in a row are refused, a shared rate limit pauses. The pause grows only slowly with each key,
- * because healthy keys may be waiting behind dozens of keys without credit.
+ * When this many different keys in a row get a `RetryAfter`, a rate limit that all keys share pauses too. That pause
+ * grows only slowly with each key, because healthy keys may be waiting behind dozens of tenants that are out of credit.
  */
 const SEVERAL_KEYS = 3
 const CLOSED_MS_PER_KEY = 100
@@ -30,20 +30,20 @@ const MAX_CLOSED_MS = 30_000
 
 interface Streak {
   waits: number
-  /** The total wait of the streak. Overlapping waits of concurrent calls count only once. */
+  /** The total time waited since the key's last success. Overlapping waits of concurrent calls count only once. */
   waitedMs: number
   until: number
 }
 
 export class Streaks {
   readonly #ofKeys = new RecentMap<string | undefined, Streak>()
-  /** The keys whose streak has begun since the last success. */
+  /** How many keys have got their first `RetryAfter` since the last successful call of any key. */
   #keysInARow = 0
 
   /**
-   * Records a refusal. Returns the wait (`ms`), which grows if the service has named none, and how long a limit for all
-   * keys should pause (`closedMs`). Only a key's first refusal pauses that limit. Otherwise a few tenants without
-   * credit would keep it paused for everyone.
+   * Records a `RetryAfter`. Returns the delay to use (`ms`), which grows over time if the service has named none. Also
+   * returns how long a rate limit for all keys should pause (`closedMs`). Only a key's first `RetryAfter` can pause
+   * that limit. Otherwise a few tenants without credit would keep it paused for everyone.
    */
   onRefused(member: AnyDelivery, askedMs: number, isGuess: boolean): { ms: number; closedMs: number } {
     const { queue, reporter } = member.held
@@ -76,15 +76,21 @@ export class Streaks {
 }
 
 /**
- * Estimates for how long this message has been refused, by any worker. That estimate caps a guessed wait. A worker that
- * always loses the race for a small quota sees no success, but keeps getting new messages. Its wait must not grow,
- * because that wait pauses the other workers too.
+ * Estimates from its delivery count for how long this message has been getting `RetryAfter` errors, in any worker. A
+ * guessed delay is based on at most that time.
+ *
+ * Without this cap, a worker that always loses the race for a small quota would see only failures, and keep lengthening
+ * its delay, which pauses the other workers too. Such a worker keeps getting new messages, so the cap keeps its delay
+ * short.
  */
 function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: number, now: number): number {
   return LASTING_WAITS * firstWaitMs * (1 + GROWTH) ** (claim.deliveryCount - LASTING_WAITS) + now - sentAt
 }
 
-/** The key that a `RetryAfter` of this member cools down. */
+/**
+ * Returns the key that a `RetryAfter` for this message pauses: its key in the nearest `rateLimit` with `by`, or else
+ * its key in the queue.
+ */
 function keyOf({ passage, root }: AnyDelivery): string | undefined {
   return passage.charges?.at(-1)?.key ?? cooldownKeyOf(root)
 }

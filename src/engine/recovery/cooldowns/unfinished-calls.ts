@@ -10,7 +10,7 @@ import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 import { cooldownKeyOf, sharesCooldown } from './claim-groups.ts'
 
-/** How many calls of a key have got a result. */
+/** Counts the successful calls of one key between two `RetryAfter` pauses, as an estimate of the service's quota. */
 interface LearnedQuota {
   /** The number of results between the starts of the key's last two cooldowns. */
   readonly last: number
@@ -23,13 +23,14 @@ export class UnfinishedCalls {
   /** The unfinished calls, including those that wait to start or to run again. */
   readonly #open = new Set<Deliveries>()
   /**
-   * The claims that wait for a cooldown. A claim in a function without lanes does not record that itself in
-   * `isWaiting`.
+   * The messages that are waiting out a `RetryAfter`. This set is needed for operators such as `filter`, whose messages
+   * do not show that in `isWaiting`.
    */
   readonly #waiting = new Set<HeldClaim>()
   readonly #quotas = new RecentMap<string, LearnedQuota>()
   /**
-   * The ids of the messages that were refused once. It becomes `undefined` when some message is refused a second time.
+   * The ids of the messages that have got one `RetryAfter`. It becomes `undefined` for good when some message gets a
+   * second.
    */
   #refusedOnce: RecentMap<string, true> | undefined = new RecentMap()
   #nextChange: PromiseWithResolvers<void> | undefined
@@ -53,7 +54,7 @@ export class UnfinishedCalls {
     }
   }
 
-  /** A call has ended, or has begun to wait. */
+  /** Call it when a call has ended, or has begun to wait. Resolves the promise of `whenChanged`. */
   onChange(): void {
     this.#nextChange?.resolve()
     this.#nextChange = undefined
@@ -98,9 +99,10 @@ export class UnfinishedCalls {
   }
 
   /**
-   * Estimates how many calls the service allows between two cooldowns of this claim's key. It is infinite before the
-   * second cooldown, and until some message is refused twice. Until then, the service may just need time to prepare
-   * each message, and running fewer calls at once would only add up those waits.
+   * Estimates how many calls the service allows between two `RetryAfter` pauses of this message's key. The estimate is
+   * infinite until the key's second pause, and until some message has got a `RetryAfter` twice. A single one for each
+   * message may only mean that the service needs time to prepare that message, and running fewer calls at once would
+   * then only add up those waits.
    */
   quotaOf(held: HeldClaim): number {
     const quota = this.#find(held)

@@ -10,11 +10,11 @@ import type { AnyDelivery, Deliveries } from '../../delivery/delivery.ts'
 export type Announce = (until: () => number) => void
 
 /**
- * Runs `wait`, and marks the deliveries as waiting meanwhile. A shutdown, a cancel or the failure of another part may
- * release them then, in which case `wait` must end.
+ * Runs `wait`, and marks the deliveries as waiting meanwhile. During that time they may be released by a shutdown, a
+ * cancel, or the failure of another row of the same message. `wait` must then end.
  *
- * With `keepsOrder`, no later part overtakes a part that a shutdown releases. With `isLogged: false`, the caller
- * reports the wait to other processes itself.
+ * `keepsOrder` concerns the rows of a split message: if a shutdown drops one row, no later row may run either. With
+ * `isLogged: false`, the caller itself reports the wait to other processes.
  */
 export async function waitInLane(
   deliveries: Deliveries,
@@ -50,8 +50,8 @@ export function forgetWait(deliveries: Deliveries): void {
 }
 
 /**
- * Leaves a part of a resumable split for the message's next delivery, and lets the queue cool down until `until`.
- * Returns `false` for any other delivery.
+ * If the delivery is a row of a `resumable` message, leaves it for the message's next delivery, and returns `true`. The
+ * message is then released, and its key or queue pauses until `until`. Returns `false` for any other delivery.
  */
 export function tryCut({ held, root }: AnyDelivery, until: number | undefined, keepsOrder: boolean): boolean {
   if (!(held instanceof PartClaim) || held.parent !== root || !root.isResumable) return false

@@ -27,11 +27,14 @@ const QUIET_MS = 3_000
 
 export class Announcer {
   readonly step: CallingStep
-  /** The combined state of all services that the step calls. */
+  /** The combined health of all services that this operator calls. */
   readonly worker: Service
   /** For each message id, the attempt and the error that were last written to its log. */
   readonly #logged = new RecentMap<string, string>()
-  /** The claims whose wait was logged, each with its waiting parts. */
+  /**
+   * The messages whose log says that they wait for an outage. If a message was split into rows, the set holds its
+   * waiting rows.
+   */
   readonly #waiting = new WeakMap<StoreClaim, Set<HeldClaim>>()
   readonly #named = new RecentMap<string, true>()
   readonly #warnedAt: Record<Extent, number> = { partial: Number.NEGATIVE_INFINITY, total: Number.NEGATIVE_INFINITY }
@@ -76,8 +79,8 @@ export class Announcer {
   }
 
   /**
-   * Logs the ongoing outage on a new message before its call. If all calls hang, that call would otherwise look like a
-   * stuck handler until its timeout.
+   * Call it before the user's function is called. If an outage is going on, notes it in a new message's log. If all
+   * calls hang in that outage, the message would otherwise look like a stuck handler until its timeout.
    */
   onCall(delivery: AnyDelivery): void {
     const { worker } = this
@@ -104,9 +107,9 @@ export class Announcer {
   }
 
   /**
-   * Returns whether to warn now. A step warns at most once a minute about partial outages, and once about total ones,
-   * so that one key cannot hide an outage of all keys. A message or key that a warning has already named waits longer,
-   * so that others get named too.
+   * Returns whether to warn now. An operator warns at most once a minute about outages that affect only some messages,
+   * and separately about outages that affect all, so that one failing key cannot hide a total outage. A message or key
+   * that was already named in a warning waits longer, so that others get named too.
    */
   #takeWarning({ id, key, held }: AnyDelivery, error: string, extent: Extent): boolean {
     const now = held.queue.clock.now()
@@ -128,8 +131,9 @@ export class Announcer {
 }
 
 /**
- * Whether to write a log line for this delivery. After the first few returns, only powers of two get one. Otherwise
- * each worker would add a line, and push out the lines of user code.
+ * Whether to write the outage to the message's log in this delivery. After the first few redeliveries, only the 8th,
+ * 16th, 32nd and so on get a line. Otherwise each worker would add a line, and push the lines of user code out of the
+ * log.
  */
 function isLineDue(root: StoreClaim): boolean {
   return !root.claim.outage || returnsOf(root) < STREAK || Number.isInteger(Math.log2(returnsOf(root)))

@@ -14,33 +14,39 @@ const MAX_LONE_FAILURES = 20
 type Counts = Service['counts']
 
 interface Circumstances {
-  /** `true` if several newer calls had already succeeded before the first failure. See `overtakers.ts`. */
+  /** `true` if several calls that began later had already succeeded when this one first failed. See `overtakers.ts`. */
   readonly wasOvertaken?: boolean
   /**
-   * `true` if the source has `until`. No newer message may arrive then, so a bad last message would keep the script
-   * running.
+   * `true` if the source has `until`, so that the program ends when its queue is done. No newer message may then arrive
+   * to prove that the service is up. So successes of older calls must count as that proof, or a bad last message would
+   * keep the program running.
    */
   readonly isInScript?: boolean
 }
 
 export class FailureHistory {
   readonly since: number
-  /** Other messages have succeeded between this message's last two failures. */
+  /** `true` if other messages have succeeded between this message's last two failures. */
   failsAlone = false
   /** How many calls for this message may have had an effect. */
   effects = 0
   #failures = 0
   #loneFailures = 0
   /**
-   * `true` if several other calls succeeded right after the message's first failure. That evidence is kept, because a
-   * single file may never produce more.
+   * `true` if several other calls succeeded between this message's first two failures. That evidence against it is
+   * kept, because no more may come, for example once all other rows of its file are done.
    */
   #stoodOut = false
-  /** The service's counts when the collection of evidence began, and at this message's last failure. */
+  /**
+   * Snapshots of the service's counts of successes and failures: from when evidence against this message began to be
+   * collected (`#first`), and from its latest failure.
+   */
   #first: Counts
   #last: Counts
   /**
-   * `true` if successes count against the message even though the service may have shut down since those calls began.
+   * `true` if successes of other messages count as evidence against this one even if their calls began before its
+   * failure. Normally they do not, because a service that is shutting down finishes its open calls while it rejects new
+   * ones.
    */
   readonly #trustsOlderCalls: boolean
 

@@ -25,12 +25,18 @@ export class Overdue {
     this.maxMs = maxMs
   }
 
-  /** Starts to read the message's log if necessary, so that the answer is ready when the next call fails. */
+  /**
+   * Starts to read from the message's log since when it has been waiting for an outage, if that will be needed. The
+   * answer is then ready when the next call fails.
+   */
   prepare(root: StoreClaim): void {
     this.leftMsOf(root, Number.POSITIVE_INFINITY)
   }
 
-  /** How much longer a message may surely wait for its service. `since` is when that service began to fail. */
+  /**
+   * Returns how much longer the message may wait for its service before `maxMs` is reached. `since` is when that
+   * service began to fail.
+   */
   leftMsOf(root: StoreClaim, since: number): number {
     const { claim, queue } = root
     const now = queue.clock.now()
@@ -63,8 +69,9 @@ export class Overdue {
 }
 
 /**
- * Returns when the outage of a workflow map's input began, or 0. A map with limited concurrency replaces an input that
- * gives up its slot with a copy, and a header of that copy keeps the start.
+ * For a message that is one input of a workflow's `map`: returns when its outage began, or 0 if that is not recorded.
+ * If the `map` has limited concurrency, a waiting input gives up its slot, and its message is replaced with a copy. A
+ * header of that copy keeps the start of the outage.
  */
 function parkedSinceOf({ claim, lease }: StoreClaim): number {
   return wantsReport(claim) && !claim.cursor && !lease.hasAdvanced ? Number(claim.headers?.[PARKED_HEADER] ?? 0) : 0

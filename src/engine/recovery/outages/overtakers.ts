@@ -24,7 +24,7 @@ export class Overtakers {
     else if (latest.callNumbers.push(held.call.number) > STREAK) latest.callNumbers.shift()
   }
 
-  /** Whether `STREAK` calls for other parts of the same message began after this part's call, and have succeeded. */
+  /** Whether `STREAK` calls for other rows of the same message began after this row's call, and have succeeded. */
   haveOvertaken(held: HeldClaim, step: object): boolean {
     const latest = this.#latest.get(step)
     if (!(held instanceof PartClaim) || latest?.id !== held.claim.id) return false

@@ -12,14 +12,17 @@ import type { Service } from './service.ts'
 import { MAX_PROBE_WAIT_MS } from './waits.ts'
 
 /**
- * The least time that is reserved for each probe. A quick probe hardly occupies a lane, but still costs the store two
- * writes.
+ * The least time that is reserved for each probe (a call that tests whether a service is back). Even a probe that fails
+ * at once costs the store two writes.
  */
 const MIN_SLOT_MS = 250
 
 export class ProbeShare {
   readonly lanes: () => number
-  /** The service of a key, or the id of a message, with the time of its next probe. */
+  /**
+   * Everything that is waiting to test whether its service is back: a failing key's service, or a single message by its
+   * id. Each maps to the time of its next test call.
+   */
   readonly #probers = new RecentMap<Service | string, number>()
   #prunedAt = Number.NEGATIVE_INFINITY
 
@@ -28,8 +31,9 @@ export class ProbeShare {
   }
 
   /**
-   * Returns the wait before this probe: one interval for each other pending probe. A recent failure may be brief, so
-   * the wait is at most twice the time that it has lasted.
+   * Returns how long a failing key or message waits before its next test call: one interval for each other key or
+   * message that is waiting to make one. A recent failure may be brief, so the wait is at most twice the time that the
+   * failure has lasted.
    */
   waitMs(prober: Service | string, failingMs: number, failed: AnyDelivery): number {
     const now = failed.root.queue.clock.now()

@@ -52,8 +52,9 @@ export class ProbeThrottle implements ClaimThrottle {
 }
 
 /**
- * What an outage has used up. Every claim counts against a rate's quota, but each delayed message occupies the queue's
- * capacity only once.
+ * Counts the claims that an outage has wasted, and the distinct messages that it has delayed. Each claim uses up some
+ * of a rate limit's quota. Each delayed message occupies some of the queue's maximum length, however often it is
+ * claimed.
  */
 export interface Waste {
   claims: number
@@ -61,11 +62,13 @@ export interface Waste {
 }
 
 /**
- * Returns how many claims and delayed messages an outage may waste before the worker claims only probes. Each claim
- * counts against a long-term rate quota, and `'dropOldest'` cannot drop a delayed message.
+ * Returns how many claims and delayed messages an outage may waste before the worker slows down to occasional test
+ * calls. The limits exist because each claim uses up some of a long-term rate quota, and because a full queue with
+ * `'dropOldest'` cannot drop delayed messages.
  *
- * A worker may use a twentieth of each limit, so that ten workers leave half of it. A series of 500s may only be a
- * series of bad messages, so it may use half of the queue's maximum length.
+ * A worker may use a twentieth of each limit, so that ten workers leave half of it. If the errors are ambiguous, such
+ * as 500s, they may only come from a series of bad messages. The worker may then delay up to half of the queue's
+ * maximum length, to get past them.
  */
 export function claimsToSpare({ root, passage }: AnyDelivery, { mayBeUp }: Service): Waste {
   const { limits, perKey, rate } = root.queue.settings ?? {}

@@ -24,19 +24,23 @@ export class Service {
   /** `true` if a bad payload could have caused the latest error, so that the service may be up. */
   mayBeUp = true
   /**
-   * `true` if the failures have cost attempts, in which case the store keeps no outage record for the key. A missing
-   * record then does not mean that the service has recovered.
+   * `true` if the failures have been counted as ordinary attempts, so that the store has not recorded an outage for
+   * this key. The absence of that record then does not mean that the service has recovered.
    */
   lacksRecord = false
   probeAt = LONG_AGO
   /** When the latest successful call began. */
   provenAt = LONG_AGO
   /**
-   * The evidence for `FailureHistory`: how many messages succeeded at once, how many succeeded after failing, and how
-   * often the service went down.
+   * The evidence for telling a bad message from an outage (see `FailureHistory`): how many messages succeeded at their
+   * first call (`successes`), how many succeeded after failing (`recoveries`), and how often the service went down
+   * (`collapses`).
    */
   readonly counts = { successes: 0, recoveries: 0, collapses: 0 }
-  /** Wakes each lane that waits for this service. */
+  /**
+   * One callback for each call that waits in its concurrency slot for this service. They are called when the service is
+   * back.
+   */
   readonly sleepers = new Set<() => void>()
   #newestCall = { order: Number.NEGATIVE_INFINITY, hasSucceeded: false }
 
@@ -44,14 +48,15 @@ export class Service {
     return this.failures >= STREAK
   }
 
-  /** How long the service had failed at its latest failure. */
+  /** The time from the first to the latest failure of the current outage. */
   get failingMs(): number {
     return this.failingSince === undefined ? 0 : Math.max(0, this.failedAt - this.failingSince)
   }
 
   /**
-   * Whether the service still took calls after a failure. A service that shuts down answers 502 to new calls, and
-   * finishes its open ones. So a success counts only if its call began after the failure, or after all other calls.
+   * Whether the service was still accepting calls after the time `failedAt`. A service that is shutting down rejects
+   * new calls, but finishes its open ones. So a success counts only if its call began after that time, or was the most
+   * recent call to begin.
    */
   wasUpAfter(failedAt: number): boolean {
     return this.provenAt > failedAt || this.#newestCall.hasSucceeded

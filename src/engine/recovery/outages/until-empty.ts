@@ -17,8 +17,9 @@ export class UntilEmpty {
   #lastDueAt = Number.NEGATIVE_INFINITY
 
   /**
-   * Whether the store should close a failing key. A closed key's backlog stays ready, which keeps the source open. So
-   * here a key closes at once, and reopens after five minutes unless the backlog is large.
+   * Whether the store should hold back a failing key's messages, and grant only one at a time as a test. Those messages
+   * still count as ready, which keeps a source with `until: 'empty'` open. So they are held back from the start, and
+   * only for five minutes unless the backlog is large.
    */
   closesKey(failingMs: number): boolean {
     return failingMs <= GONE_AFTER_MS || this.#backlog.size >= LARGE_BACKLOG

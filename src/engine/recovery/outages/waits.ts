@@ -3,7 +3,10 @@
  * message. A "probe" is a call that tests whether a failing service is back.
  */
 
-/** The first wait, and the time that a probe gets before the next one may begin. */
+/**
+ * The first wait after a failure. It is also how long a call that tests a failing service may run before the next such
+ * call may begin.
+ */
 export const FIRST_WAIT_MS = 1_000
 /**
  * The longest time between two probes of a service that is down, unless many keys fail at once.
@@ -22,24 +25,25 @@ export const MAX_WAIT_MS = 3_600_000
  */
 export const GONE_AFTER_MS = 300_000
 /**
- * While all its calls fail, a worker claims at most one message in this time. It keeps claiming, because only a call
- * can find a good message behind failing ones.
+ * While all its calls fail, a worker claims at most one message in this time. It must keep claiming, because good
+ * messages may be queued behind the failing ones.
  */
 export const SEARCH_STEP_MS = 20
 /** Each wait is a fifth longer than the previous one, which gives a message about 70 calls in a day. */
 const GROWTH = 1.2
 
 /**
- * The time between two probes. It grows with the duration of the failure: 1 s at first, 11 s after half a minute, and
- * 30 s from four minutes on.
+ * Returns the time between two calls that test whether a failing service is back. It grows with the duration of the
+ * failure: 1 s at first, 11 s after half a minute, and 30 s from four minutes on.
  */
 export function probeWaitMs(failingMs: number): number {
   return Math.min(MAX_PROBE_WAIT_MS, Math.max(FIRST_WAIT_MS, 2 * Math.sqrt(FIRST_WAIT_MS * failingMs)))
 }
 
 /**
- * The delay of a message that gets no call: the time between two probes, with 50 % jitter. If all messages returned
- * together, a healthy worker would find none in between.
+ * Returns the delay for a message that is requeued without a call, because its service is down. It is the time between
+ * two test calls, with 50 % jitter. Without jitter, all messages would return at once, and a worker that can reach the
+ * service would find none in between.
  */
 export function heldBackMs(failingMs: number, random: number): number {
   return Math.min(MAX_PROBE_WAIT_MS, probeWaitMs(failingMs) * (0.5 + random))
@@ -54,8 +58,9 @@ export function messageWaitMs(failingMs: number, costlyCalls: number): number {
 }
 
 /**
- * The wait before the next message is tried. Each failure makes a good message less likely, so it grows: 0.1 s after 5
- * failures, 2 s after 100, and at most `probeWaitMs`.
+ * Returns how long to wait before trying a different message, after `failures` messages have failed in a row. Each
+ * failure makes an outage more likely than a series of bad messages, so the wait grows: 0.1 s after 5 failures, 2 s
+ * after 100, and at most `probeWaitMs`.
  */
 export function searchWaitMs(failingMs: number, failures: number): number {
   return Math.min(probeWaitMs(failingMs), SEARCH_STEP_MS * failures)

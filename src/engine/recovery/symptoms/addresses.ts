@@ -30,8 +30,9 @@ export function namesAddress(error: unknown, payload: unknown, mayGuess = false)
 }
 
 /**
- * Like `namesAddress`, for a wrapper that has kept only the text of an error. A text is weak evidence of an outage, so
- * any URL with the same port counts.
+ * Checks whether the payload contains the address that an error's text names. It is for errors that a library has
+ * wrapped, keeping only their text. A text is weak evidence of an outage, so any URL in the payload with the same port
+ * counts as a match.
  */
 function namesAddressIn(text: string, payload: unknown): boolean {
   const address = ADDRESS_IN_TEXT.exec(text)?.groups

@@ -7,34 +7,45 @@
  */
 
 /**
- * An error fits if each of these fields matches. Two names are special: `code` stands for any name, code or status of the error, and
- * `class` for the name of its class.
+ * Describes an error by regular expressions for its fields, all of which must match. Two field names are special:
+ * `code` stands for any name, code or status of the error, and `class` for the name of its class.
  */
 export type Pattern = Readonly<Record<string, RegExp>>
 
-/** The columns of the table, from the strongest evidence to the weakest. */
+/**
+ * The known errors of one protocol or client library, ordered from the strongest evidence of an outage to the weakest.
+ */
 export interface Protocol {
   /** Errors that show that the service did not accept the call at all. */
   readonly down?: readonly Pattern[]
   /** Errors that either an outage or a bad message may cause. */
   readonly unclear?: readonly Pattern[]
-  /** Like `unclear`, but the service has throttled the call, so the call had no effect. */
+  /**
+   * Errors with which the service has throttled the call, such as HTTP 429. They may be an outage or a bad message,
+   * like `unclear`, but the call has had no effect.
+   */
   readonly later?: readonly Pattern[]
   /**
-   * Errors with which a server rejects this particular call. Their text may quote the payload, so it is not searched.
+   * Errors with which a server rejects this particular call, such as HTTP 400. Their text may quote the payload, so it
+   * is not searched for signs of an outage.
    */
   readonly rejected?: readonly Pattern[]
   /**
-   * Message texts that mean `down`, for clients whose errors have no code, and for wrappers that keep only the text.
+   * Error texts that show that the service is down. They are for clients whose errors have no code, and for wrappers
+   * that keep only the text.
    */
   readonly downTexts?: readonly RegExp[]
   readonly unclearTexts?: readonly RegExp[]
-  /** Texts that mean `unclear` only if the error has lost its `cause`. Otherwise the cause decides. */
+  /**
+   * Error texts that may indicate an outage, but count only if the error has lost its `cause`. Otherwise that cause
+   * decides.
+   */
   readonly bareTexts?: readonly RegExp[]
 }
 
 export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
-  // An unavailable store is only `unclear`, because it may have stored the message without answering.
+  // An unavailable Millrace store is classed as `unclear` instead of `down`, because the call may have had its effect:
+  // the store may have saved a message without answering.
   Millrace: { down: [{ code: /^ERR_MILLRACE_OUTAGE$/ }], unclear: [{ code: /^ERR_MILLRACE_BACKEND_UNAVAILABLE$/ }] },
   sockets: {
     down: [{ syscall: /^connect$/ }, { code: /^(ECONNREFUSED|E(HOST|NET)UNREACH|UND_ERR_CONNECT_TIMEOUT)$/ }],
@@ -58,7 +69,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     downTexts: [/\bgetaddrinfo (ENOTFOUND|EAI_AGAIN)\b/],
   },
   TLS: {
-    // These are only `unclear`, because they name no host, and the payload may have chosen the server.
+    // These are classed as `unclear` instead of `down`. The error names no host, and the payload may have chosen a
+    // server with a bad certificate.
     unclear: [{ code: /^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/ }],
     unclearTexts: [/certificate has expired/],
   },
@@ -105,8 +117,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     ],
   },
   gRPC: {
-    // Only some UNAVAILABLE errors mean `down`. The code also ends a call whose connection dropped, and the payload may
-    // have crashed that server.
+    // Only these texts of the code UNAVAILABLE show that the service is down. That code is also used when a connection
+    // drops during a call, and the payload may then have crashed the server.
     down: [{ message: /^14 UNAVAILABLE: (No connection established|Name resolution failed|no healthy upstream)/ }],
     unclear: [{ message: /^(4 DEADLINE_EXCEEDED|13 INTERNAL|14 UNAVAILABLE):/ }],
     later: [{ message: /^8 RESOURCE_EXHAUSTED:/ }],
@@ -126,10 +138,12 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     unclear: [
       // The server has crashed, has timed out, is read-only, or lacks disk space or memory.
       { code: /^(57P02|57014|55P03|25006|53[12]00|CONNECTION_CLOSED)$/ },
-      // PgBouncer gives all its errors the code 08P01. So does PostgreSQL for a query with too many values, but it names a `routine`.
+      // PgBouncer gives all its errors the code 08P01. PostgreSQL uses that code too, for a query with too many values,
+      // which is no outage. Only PostgreSQL's own errors have a `routine`, so match only errors without one.
       { code: /^08\w{3}$/, routine: /^$/ },
     ],
-    // Wrappers drop the `routine`, but keep the code of a bad value or a broken constraint.
+    // An error with a `routine` comes from PostgreSQL itself. ORMs drop that field, so also match the codes for a bad
+    // value or a violated constraint.
     rejected: [{ routine: /./ }, { code: /^2[23][\dP]\d\w$/ }],
   },
   MySQL: {
@@ -142,7 +156,8 @@ export const PROTOCOLS: Readonly<Record<string, Protocol>> = {
     // The client drops the HTTP status. `type` is the name of the server's error code.
     down: [
       { type: /^(TOO_MANY_SIMULTANEOUS_QUERIES|SERVER_OVERLOADED)$/ },
-      // An insert into too many partitions has this type too, and succeeds in smaller batches.
+      // Check the text too. An insert into too many partitions has the same type, but is no outage: it succeeds in
+      // smaller batches.
       { type: /^TOO_MANY_PARTS$/, message: /^Too many (inactive )?parts / },
     ],
     unclear: [

@@ -26,7 +26,9 @@ export function symptomOf(error: unknown, payload?: unknown): Symptom | undefine
   const errors = errorsIn(error, payload).map((fields) => new Evidence(fields, payload))
   if (errors.some((each) => each.fits('down'))) return 'down'
   if (errors.some((each) => each.fits('unclear') || each.fits('later'))) return 'unclear'
-  // Ignore the texts of a rejection and of its wrappers, which may repeat that text or add the values of the query.
+  // If a server has rejected this particular call, do not search that error's text for signs of an outage, because it
+  // may quote the payload. The same goes for the errors that wrap it, which may repeat that text or add the query's
+  // values.
   const credible = errors.slice(errors.findLastIndex((each) => each.fits('rejected')) + 1)
   if (credible.some((each) => each.says('downTexts'))) return 'down'
   if (credible.some((each) => each.says('unclearTexts'))) return 'unclear'
@@ -34,12 +36,14 @@ export function symptomOf(error: unknown, payload?: unknown): Symptom | undefine
   return innermost?.says('bareTexts') && !innermost.describesCause ? 'unclear' : undefined
 }
 
-/** Whether an unclear error is that of a throttled call, which has had no effect. */
+/**
+ * Whether the error says that the service has throttled the call, as with HTTP 429, so that the call has had no effect.
+ */
 export function saysLater(error: unknown, payload?: unknown): boolean {
   return errorsIn(error, payload).some((fields) => new Evidence(fields, payload).fits('later'))
 }
 
-/** Compares one error, without its inner errors, with a column of the table. */
+/** Matches one error, without its inner errors, against the known errors in `protocols.ts`. */
 class Evidence {
   readonly error: Fields
   readonly payload: unknown
@@ -57,7 +61,10 @@ class Evidence {
     return TABLE.some((protocol) => protocol[column]?.some(fits))
   }
 
-  /** Whether the error's text matches a column. It also checks `details`, where Supabase keeps the text of a cause. */
+  /**
+   * Whether the error's text matches one of the known texts of this kind in `protocols.ts`. It also checks `details`,
+   * where Supabase keeps the text of a cause.
+   */
   says(column: 'downTexts' | 'unclearTexts' | 'bareTexts'): boolean {
     const says = (words: RegExp): boolean => this.#hasOwnWords('message', words) || this.#hasOwnWords('details', words)
     return TABLE.some((protocol) => protocol[column]?.some(says))
@@ -77,8 +84,8 @@ class Evidence {
   #hasOwnWords(field: string, words: RegExp): boolean {
     const text = this.#textOf(field)
     if (!words.test(text)) return false
-    // If the payload contains the whole text, then the payload is quoting the error, for example because a handler
-    // saved its last failure there.
+    // Collect the payload's strings that the error may be quoting. Skip a string that equals the error's whole text:
+    // there the payload is quoting the error, for example because a handler saved its last failure in it.
     const quotes = textsIn(this.payload).filter((quote) => quote !== text && words.test(quote))
     return words.test(quotes.reduce((rest, quote) => rest.replaceAll(quote, '…'), text))
   }

@@ -4,11 +4,11 @@
  *
  * The other files of this folder are also shared by the backends:
  *
- *   store-driver.ts    the driver for backends that run the lifecycle rules in this process (all except Redis)
- *   tidying.ts         deletes old outcomes in queues that no process uses
+ *   store-driver.ts    the driver for backends that run the queue logic in this process (all except Redis)
+ *   tidying.ts         deletes expired data in queues that no process uses
  *   store-clock.ts     the clocks of the memory and etcd backends, which follow jumps of the wall clock
  *   reply-cache.ts     makes retried requests idempotent, by returning the first reply
- *   hint-board.ts      sends wake-up hints to the listeners in this process
+ *   hint-board.ts      wakes the consumers in this process when a queue changes
  *   sorted-list.ts     a sorted in-memory list
  *   old-format.ts      the error and the warning for data that an older release has written
  *   client-package.ts  loads the optional client package of a backend
@@ -88,7 +88,10 @@ export abstract class BaseBackend implements Backend {
     return this.#whileConnected(async () => this.readSpace?.())
   }
 
-  /** Starts a background cleanup of all queues in the store, if one is due. Drivers call this at each settlement. */
+  /**
+   * Starts a background clean-up of the expired data in all queues of the store, if one is due. Drivers call this
+   * whenever they ack or otherwise settle messages.
+   */
   tidyIfDue(): void {
     this.#tidying.beginIfDue()
   }

@@ -5,7 +5,10 @@
 
 import { NEVER } from './message.ts'
 
-/** The changes of one operation that consumers and callers wait for. The backend publishes them after the operation. */
+/**
+ * A summary of what one operation has changed. After the operation, the backend uses it to wake consumers, and code
+ * that waits for a message's result.
+ */
 export interface Changes {
   /**
    * Whether the operation has made a message ready. A delay that elapses does not set this flag, because consumers have

@@ -81,20 +81,21 @@ export function countEnd(counters: Counters, total: Total): void {
 }
 
 /**
- * The byte budget for all stored results of one queue. Each of the `maxOutcomes` outcomes gets an equal share, but at
- * least `MIN_RESULT_ROOM`.
+ * The total bytes that the stored results of one queue should use. Each of the `maxOutcomes` retained results gets an
+ * equal share, but at least `MIN_RESULT_ROOM`.
  */
 export const ALL_RESULTS_ROOM = 200_000_000
 export const MIN_RESULT_ROOM = 1_000
 /**
- * In memory and on Redis, outcomes are deleted early when less than this fraction of the store is free. Each queue's
- * outcomes may then occupy this fraction of the free space. This applies only to queues with the default `maxOutcomes`.
+ * Protects the memory and Redis backends from filling up with outcomes (the records of finished messages). When less
+ * than this fraction of the store is free, each queue deletes outcomes early, until its outcomes take at most this
+ * fraction of the free space. This applies only to queues with the default `maxOutcomes`.
  */
 export const FREE_SHARE = 1 / 4
 
 /**
- * Returns how many outcomes a result counts as. A large result counts as several, so `maxOutcomes` also bounds the
- * total size of the results.
+ * Returns how much a finished message counts towards `maxOutcomes`. That is normally 1. A message with a large result
+ * counts more, so that `maxOutcomes` also limits the total size of the results.
  */
 export function weightOf(result: Uint8Array | null | undefined, { maxOutcomes }: Retention): number {
   if (!result || result.byteLength <= MIN_RESULT_ROOM) return 1
@@ -102,16 +103,16 @@ export function weightOf(result: Uint8Array | null | undefined, { maxOutcomes }:
 }
 
 /**
- * Computes the retention cut-off. Outcomes numbered up to `forgotten`, or older than `forgottenBefore`, count as
- * deleted.
+ * Computes which records of finished messages have expired: those with a sequence number up to `forgotten`, and those
+ * that ended before `forgottenBefore`.
  */
 export function forgottenOf(
   counters: Counters,
   { maxOutcomes, outcomesMs }: Retention,
   now: number,
 ): Pick<Counters, 'forgotten' | 'forgottenBefore'> {
-  // With `outcomesMs: 0`, cut off by number. A cut-off by time would also hide outcomes that are stored later in the
-  // same millisecond, after the retention has been increased.
+  // With `outcomesMs: 0`, expire the records by sequence number instead of by time. The retention may be increased
+  // within this same millisecond, and a time cut-off would then also hide the records stored after that.
   const kept = outcomesMs > 0 ? maxOutcomes : 0
   return {
     forgotten: Math.max(counters.forgotten, counters.ends - kept),

@@ -8,7 +8,7 @@
 import { type Message, NEVER } from './message.ts'
 import type { QueueStore } from './queue-store.ts'
 
-/** If every dead letter of a read had to be deleted, the next read is this many times larger. */
+/** Dead letters are read in batches. If a whole batch had to be deleted, the next batch is this many times larger. */
 const GROWTH = 8
 
 /** Deletes up to `limit` dead letters. Returns whether more are due. */
@@ -37,8 +37,8 @@ export function nextTrimAt(queue: QueueStore): number {
 }
 
 /**
- * Applies the retention after an operation has created `count` dead letters. It may delete the same number, so deletion
- * keeps up with any flood of dead letters.
+ * Deletes the dead letters that exceed the retention, after an operation has created `count` new ones. It deletes up to
+ * `count`, so deletion keeps pace however fast dead letters are created.
  */
 export function onDeaths(queue: QueueStore, count: number): void {
   trimDeadLetters(queue, count)

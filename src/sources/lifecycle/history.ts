@@ -19,7 +19,7 @@ import { isRequest } from '../../contract/reserved/names.ts'
 import { sizeOf } from '../../contract/settings/ceilings.ts'
 import { type Ending, type EndState, type Message, PAGE_BYTES, sizeOfLog, wholeErrors } from './message.ts'
 
-/** The finished messages of one queue. */
+/** The storage for the history of one queue: copies of its finished messages, each with a sequence number. */
 export interface HistoryStore {
   /** The sequence number of the newest message in the history, or 0 if the history is empty. */
   readonly lastNumber: number
@@ -72,7 +72,8 @@ export function keepFinished(queue: Queue, message: Message, state: EndState, { 
     ...(result && { result }),
     ...(log && { log: log.lines }),
   })
-  // Three steps are enough to measure the new entry and delete two old ones, so trimming keeps up with additions.
+  // A trim with a limit of 3 can measure the new entry and delete two old entries. So the history shrinks faster than
+  // it grows.
   trimHistory(queue, 3)
 }
 

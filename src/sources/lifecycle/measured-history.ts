@@ -21,8 +21,8 @@ export interface CountedRange {
   readonly first: number
   readonly last: number
   /**
-   * The `endedAt` of entry `last`. It detects a different entry with the same number, since the numbering restarts when
-   * the history becomes empty.
+   * The `endedAt` of the history entry with the number `last`. Entry numbers restart when the history becomes empty, so
+   * this time shows whether that number still refers to the same entry.
    */
   readonly lastEndedAt: number
   readonly bytes: number

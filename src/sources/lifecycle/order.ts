@@ -14,7 +14,7 @@
 import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.ts'
 import type { Message } from './message.ts'
 
-/** The rank of all messages that age. */
+/** The `rank` (the first sort field) that all messages share whose priority improves with `ageing`. */
 export const AGEING_RANK = -1
 
 /**

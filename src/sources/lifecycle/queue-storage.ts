@@ -41,7 +41,7 @@ export abstract class QueueStorage {
    * messages and of their keys.
    */
   abstract configure(changes: Partial<SharedSettings>): void
-  /** The message or the outcome that is stored under an id. */
+  /** Returns the message with this id, which may be a finished one. */
   abstract read(id: string): Message | undefined
   /**
    * Lists up to `limit` messages of a state, in their sort order, starting after the sort key `after`. The function
@@ -63,7 +63,10 @@ export abstract class QueueStorage {
    * if no message has such a deadline.
    */
   abstract nextDue(): Message | undefined
-  /** Deletes roughly up to `limit` outcomes that are past their retention. Returns whether more may be left. */
+  /**
+   * Deletes roughly up to `limit` records of finished messages that are past their retention. Returns whether more may
+   * be left.
+   */
   abstract forgetOutcomes(limit: number): boolean
   /**
    * Creates the token with which the consumer of a new claim proves that it holds the message. The claim's sequence

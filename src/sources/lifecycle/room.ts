@@ -43,8 +43,8 @@ export function isBounded({ settings }: Pick<QueueStore, 'settings'>): boolean {
 }
 
 /**
- * Whether a message has a key, is delayed, and was never delivered. It counts towards `perKey.maxLength`, although its
- * key queue does not count it.
+ * Whether a message has a key, is delayed, and was never delivered. Such a message counts towards `perKey.maxLength`,
+ * but is missing from its key's own counters.
  */
 export function awaitsFirstTry({ state, deliveryCount, key }: Message): boolean {
   return state === 'delayed' && deliveryCount === 0 && key !== undefined
@@ -64,8 +64,8 @@ export function lengthOfKey({ keyQueues, counters }: QueueStore, key: string): n
  * Checks that the new messages fit, and throws `QueueFullError` if not. Returns a function that evicts old messages to
  * make space.
  *
- * Call that function after the new messages are stored. Evicting first could empty a key queue, which would then be
- * deleted and lose its position in the round-robin.
+ * Call that function after the new messages are stored. Evicting first could leave a key without messages, and the key
+ * would then lose its position in the round-robin.
  */
 export function planRoom(queue: QueueStore, exchange: Exchange): () => void {
   const max = maxKeyLengthOf(queue.settings)
@@ -73,8 +73,9 @@ export function planRoom(queue: QueueStore, exchange: Exchange): () => void {
 }
 
 /**
- * The plan for a queue without `perKey.maxLength`. With `'dropOldest'`, the new messages fit if they would fit once all
- * ready messages were evicted. Replaced messages are subtracted only once.
+ * Checks the limits of a queue without `perKey.maxLength`, and returns the function that evicts messages. With
+ * `'dropOldest'`, the new messages are accepted if they would fit once all ready messages were evicted. A ready message
+ * that is being replaced must not be subtracted a second time in that sum.
  */
 function planSharedRoom(queue: QueueStore, { coming, replaced, leaving, dropsNone }: Exchange): () => void {
   const charge = chargeOf(coming, replaced)
@@ -95,8 +96,9 @@ function planSharedRoom(queue: QueueStore, { coming, replaced, leaving, dropsNon
 }
 
 /**
- * The plan for a queue with `perKey.maxLength`. Each key first evicts enough to stay within its own limit. If the whole
- * queue is still over a limit, each key evicts more, but stops once it has evicted as much as it adds.
+ * Checks the limits of a queue with `perKey.maxLength`, and returns the function that evicts messages. Each key first
+ * evicts enough of its own messages to stay within its limit. If the whole queue is still over a limit, each key evicts
+ * more, but at most as much as it adds.
  */
 function planRoomOfKeys(queue: QueueStore, exchange: Exchange, max: number): () => void {
   const { coming, replaced, leaving } = exchange
@@ -124,8 +126,8 @@ function planRoomOfKeys(queue: QueueStore, exchange: Exchange, max: number): () 
 }
 
 /**
- * Evicts the planned messages that are still ready. One may already be gone, if a group forwards messages to its own
- * topic.
+ * Evicts the chosen messages, if they are still ready. One may already be gone, if the same operation has also
+ * published to this queue's own topic.
  */
 function dropAll(queue: QueueStore, ids: readonly string[]): void {
   for (const message of ids.map((id) => queue.read(id))) if (message?.state === 'ready') queue.drop(message, 'dropped')

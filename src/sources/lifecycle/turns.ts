@@ -30,8 +30,8 @@ export function* inTurn(
       left -= 1
       yield message
       if (message.state === 'claimed') continue
-      // The message expired, so its key has not used its turn. The order that was read is no longer valid, so read
-      // again.
+      // The message has expired instead of being claimed, so its key stays in the current round. The order that was
+      // read ahead is then wrong, so read again.
       readsAhead = false
       break
     }
@@ -39,9 +39,9 @@ export function* inTurn(
 }
 
 /**
- * Returns how many further rounds can be read ahead within `max` claims. That is only safe if the later rounds have the
- * same keys as this one. So the round must not have started yet, and a claim must not be able to close a key, as a
- * per-key limit or an outage would.
+ * Returns how many more rounds of the round-robin can be read in advance, within `max` claims. That is only safe if the
+ * later rounds serve the same keys as this one. So this round must not have started yet, and no claim may be able to
+ * block its key, as a per-key limit or an outage would.
  */
 function repeatsOf(
   { gate, settings }: GatedQueue,

@@ -22,7 +22,10 @@ import type { Message } from './message.ts'
 import { AGEING_RANK, sortKeyOf } from './order.ts'
 import type { QueueStore } from './queue-store.ts'
 
-/** Moves keys into the current round if an urgent message of theirs has become ready since the last call. */
+/**
+ * Lets a message key join the current round of the round-robin, if it has a sufficiently urgent message that has become
+ * ready since the last call.
+ */
 export function admitUrgentKeys(queue: QueueStore): void {
   if (queue.newlyReady.length === 0) return
   const { keyQueues, gate } = queue
@@ -52,8 +55,9 @@ export function waitsForNextRound({ keyQueues, gate, settings }: QueueStore, key
 }
 
 /**
- * Whether `message` is first in its key queue, and the key has not been served since it was last empty. Older releases
- * do not set `HAS_HAD_TURN`, so claimed and waiting messages also count as evidence that it was served.
+ * Whether a key may join the current round because of `message`. The message must be the key's first, and no message of
+ * the key may have been claimed since the key was last empty. `HAS_HAD_TURN` records such a claim. Older releases do
+ * not set it, so a claimed or retrying message also counts as evidence.
  */
 function mayJoin(keyQueue: KeyQueue | undefined, message: Message, presentTurn: number): boolean {
   if (!keyQueue?.isOpen || keyQueue.turn <= presentTurn) return false

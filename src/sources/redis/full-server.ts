@@ -8,10 +8,14 @@
 import { inBackground } from '../../contract/runtime/background.ts'
 import { type Clock, waitAtMost } from '../../contract/runtime/clock.ts'
 
-/** How long an enqueue waits for the clean-up at most. Scanning for the queue names can take longer. */
+/**
+ * The longest time that a rejected enqueue waits for other queues to free memory. Scanning for the queue names can take
+ * longer than this.
+ */
 const MAX_WAIT_MS = 2_000
 /**
- * After a clean-up that freed nothing, the next one waits this many times its duration, and at least `MIN_PAUSE_MS`.
+ * After an attempt to free memory has freed nothing, the next attempt waits this many times as long as that attempt
+ * took, and at least `MIN_PAUSE_MS`.
  */
 const PAUSE_FACTOR = 100
 const MIN_PAUSE_MS = 1_000
@@ -32,7 +36,10 @@ export class FullServer {
     this.store = store
   }
 
-  /** Runs a clean-up, or joins the running one. Resolves to whether the enqueue should be retried. Never rejects. */
+  /**
+   * Asks all queues to free memory, or waits for the attempt that is already running. Resolves to whether the rejected
+   * enqueue should be retried. Never rejects.
+   */
   async makeRoom(refused: string): Promise<boolean> {
     const { clock } = this.store
     if (clock.now() < this.#pausedUntil) return false
@@ -47,8 +54,8 @@ export class FullServer {
   }
 
   /**
-   * Shrinks every queue. Ignores errors, because the Redis user may lack the permission to list the queues or to use
-   * one of them.
+   * Asks every queue to free memory. Errors are ignored, because the Redis user may lack the permission to list the
+   * queues, or to use one of them.
    */
   async #shrinkAll(refused: string): Promise<boolean> {
     const { store } = this

@@ -10,8 +10,8 @@ import { topicOf } from '../../contract/reserved/names.ts'
 /** The version of the format in which a queue is stored. */
 export const VERSION = 5
 /**
- * The format version of a queue that has both `ageing` and per-key queues. It differs from `VERSION` so that an earlier
- * release rejects the queue instead of misreading its entries.
+ * The format version of a queue that has `ageing` and also schedules its message keys round-robin. It is higher than
+ * `VERSION`, so that an earlier release rejects such a queue instead of misreading its data.
  */
 export const KEY_AGEING_VERSION = 6
 /**

@@ -28,7 +28,8 @@ const AT_ONCE = 1_000
 /** A server whose keys need more `SCAN` pages than this counts as large, so its queue names are cached. */
 const MAX_SMALL_PAGES = 10
 /**
- * How long the cache lives. A queue that only an earlier release has opened can be missing from the list for this long.
+ * How long the cached list of queue names lives. An earlier release does not add its new queues to that list, so such a
+ * queue can be missing from it for this long.
  */
 const CACHE_MS = 600_000
 

@@ -31,7 +31,10 @@ export class UrlTagBackend extends RedisBackend {
     this.#keyPrefix = target.keyPrefix
   }
 
-  /** Runs the check inside `settings()`, because that is the first request of every queue. */
+  /**
+   * Creates a driver that checks whether an older release has stored this queue without the hash tag. The check runs in
+   * `settings()`, because that is the first request of every queue.
+   */
   protected override createDriver(queue: string) {
     const driver = super.createDriver(queue)
     const settings = driver.settings.bind(driver)
@@ -53,8 +56,8 @@ export class UrlTagBackend extends RedisBackend {
 
   async #exists(prefix: string): Promise<boolean> {
     const keys = [SUFFIXES[0], OLD_SUFFIX].map((suffix) => `${prefix}:${suffix}`)
-    // An ACL may allow only the tagged keys. In that case, no older release can have written the untagged keys with
-    // this URL.
+    // The Redis ACL may deny access to keys without the hash tag. An older release with this URL was then denied too,
+    // so it cannot have stored a queue there.
     const found = await this.run(EXISTS, keys, []).catch((error) => {
       if (/NOPERM/.test(String(error))) return 0
       throw error

@@ -17,8 +17,9 @@ import { list } from './requests.ts'
 import { bytesIn, type Fields, fieldsIn, numberIn, type Reply, textIn } from './wire.ts'
 
 /**
- * Parses the cursor of a listing that began in the index. `passed` is the last member read from the index. `searched`
- * is the cursor of `list`, if the listing has since become a search.
+ * Parses the page cursor of a listing of one key's delayed messages, if that listing began in the per-key index.
+ * `passed` is the last index entry that was returned. `searched` is set if the index has since been deleted: it is the
+ * position in the scan of all delayed messages that replaces the index.
  */
 const OF_INDEX = /^(?:after (?<searched>[\w-]+) )?0:(?<passed>.*)/s
 

@@ -3,27 +3,38 @@
  * them available in Lua.
  */
 
-/** The most messages that one operation moves, and the most items that Lua passes to one Redis command. */
+/**
+ * The maximum number of messages that one operation handles, and of items that the Lua script passes to one Redis
+ * command.
+ */
 export const MAX_PER_OPERATION = 1_000
 
 /** A short reply that means that every message of the operation had the usual result, such as "enqueued" or "acked". */
 export const AS_USUAL = 1
 
-/** The number of hexadecimal digits of the fence, with which a claim's name begins. */
+/**
+ * The number of hexadecimal digits in a *fence*, the number that increases with each claim. The name under which Redis
+ * stores a claim begins with its fence.
+ */
 export const FENCE_DIGITS = 14
 
-/** The number of decimal digits in a waiter's name: see `lua/store/waiters.lua`. */
+/**
+ * The number of decimal digits in the random name under which a driver waits for messages. See `lua/store/waiters.lua`.
+ */
 export const WAITER_NAME_SIZE = 15
 /**
- * In a cluster, a waiter's name starts with this digit, which tells the script not to rely on the receiver count of
- * `PUBLISH`.
+ * In a cluster, the name under which a driver waits for messages starts with this digit. It tells the Lua script not to
+ * rely on the number of receivers that `PUBLISH` returns, which only covers the local node.
  */
 export const IN_CLUSTER = '2'
-/** Replaces the waiter's name in a claim from a driver that is not subscribed to wake-up hints. */
+/**
+ * A claim normally includes the name under which its driver wants to be woken. A driver that is not subscribed to its
+ * Pub/Sub channel sends this value instead.
+ */
 export const NOT_LISTENING = ''
 
 /**
- * The prefix of the hash field that stores a session's replies. Up to 0.17.0 it had fewer dots, which is how
- * `lua/store/format.lua` recognises older processes.
+ * The prefix of the hash field in which Redis caches the replies to one client session, for retries. Versions up to
+ * 0.17.0 used a prefix with fewer dots, which is how `lua/store/format.lua` recognises older processes.
  */
 export const SESSION_PREFIX = 'a:..'

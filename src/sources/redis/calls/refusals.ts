@@ -25,7 +25,10 @@ import { type Fields, fieldIn, fieldsIn, numberIn, type Reply, textIn } from './
 
 const REFUSAL = Buffer.from('refusal')
 
-/** Returns the fields of a refusal, or `undefined` for any other reply. Must be fast, because it checks every reply. */
+/**
+ * Returns the fields of a reply that reports a failure (a *refusal*), or `undefined` for any other reply. It must be
+ * fast, because every reply passes through it.
+ */
 function fieldsOfRefusal(reply: Reply): Fields | undefined {
   const name = Array.isArray(reply) && reply.length === 2 ? reply[0] : undefined
   return name instanceof Uint8Array && REFUSAL.equals(name) ? fieldsIn(fieldIn(reply, 'refusal')) : undefined
@@ -41,8 +44,8 @@ export function isQueueLost(reply: Reply): boolean {
 }
 
 /**
- * Returns the error for a reply that is a refusal, or else `undefined`. `queueOf` maps a Redis key to the name of its
- * queue.
+ * If the reply reports a failure (a *refusal*), returns the matching error. Otherwise returns `undefined`. `queueOf`
+ * maps a Redis key to the name of its queue.
  */
 export function refusalIn(reply: Reply, queueOf: (key: string) => string): MillraceError | undefined {
   const refusal = fieldsOfRefusal(reply)
@@ -90,8 +93,8 @@ function errorOf(refusal: Fields, queueOf: (key: string) => string): MillraceErr
 }
 
 /**
- * Converts an error that the script caught. It counts as permanent or temporary exactly as if the server had replied
- * with it.
+ * Converts a Redis error that the Lua script has caught and returned. It is classified as permanent or temporary by the
+ * same rules as an error that Redis returns directly.
  */
 function caughtError(reason: string): MillraceError {
   return asBackendError(

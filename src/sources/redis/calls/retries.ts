@@ -17,8 +17,8 @@ import { generalOperation, list } from './requests.ts'
 import { fieldIn, fieldsIn, numberIn, type Reply } from './wire.ts'
 
 /**
- * Parses the cursor of a listing that scans all messages because the index is incomplete:
- * `<start time of the scan>/<position>`.
+ * While the index of retries is incomplete, a listing scans all messages instead. This parses the page cursor of such a
+ * scan: `<start time of the scan>/<position>`.
  */
 const SEARCH_CURSOR = /^(\d+)\/(.*)$/s
 

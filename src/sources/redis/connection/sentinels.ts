@@ -85,9 +85,12 @@ export class Sentinels {
   }
 
   /**
-   * Passes on a reply from the master, after giving failover events a chance to arrive. Also reconnects to lost
-   * sentinels. If all were lost, this process may have missed a failover, so the reply waits for a sentinel's answer.
-   * That wait is short, because the master works without sentinels.
+   * Resolves with a reply from the master, but first gives any failover event a chance to arrive, so that a write to an
+   * outgoing master is not reported as a success.
+   *
+   * It also reconnects to sentinels whose connection was lost. If all were lost, this process may have missed a
+   * failover, so the reply waits until a sentinel answers. That wait has a short timeout, because the master also works
+   * without sentinels.
    */
   async confirm<T>(reply: Promise<T>, timeouts: Timeouts): Promise<T> {
     if (this.#retryAt !== NEVER && this.clock.now() >= this.#retryAt) {
@@ -105,7 +108,7 @@ export class Sentinels {
   }
 
   connectToMaster(timeouts: Timeouts): RedisClient {
-    // Ask the sentinels that have answered first, because the others may be frozen.
+    // First ask the sentinels that have already answered, because the others may be frozen.
     const order = this.#known.toSorted((one, other) => Number(!one.master) - Number(!other.master))
     const client = this.copy(timeouts, { sentinels: order.map(({ address }) => address), updateSentinels: false })
     client.on('sentinelError', () => {
@@ -195,8 +198,8 @@ export class Sentinels {
     for (const other of others as Buffer[][]) {
       const fields = other.map(String)
       const field = (key: string) => fields[fields.indexOf(key) + 1] ?? ''
-      // Skip only sentinels that are down. One that has just started is flagged `disconnected`, and no later event
-      // would announce it.
+      // Skip only the sentinels that are down, and not those flagged `disconnected`. A sentinel that has just started
+      // has that flag, and no later event would tell us about it.
       if (!field('flags').includes('s_down')) this.#discover(field('ip'), field('port'))
     }
     if (this.#retryAt === 0) this.#listen(timeouts)

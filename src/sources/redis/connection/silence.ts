@@ -17,14 +17,14 @@ const SILENCE_LIMIT_MS = 2_000
 const MAX_SILENCE_LIMIT_MS = 30_000
 const CHECK_MS = 500
 /**
- * The assumed upload speed, which gives large requests more time. The socket does not report how much it has really
- * sent. The speed halves after each timeout.
+ * The assumed upload speed, from which a large request gets a longer timeout. It has to be assumed, because the socket
+ * does not report how much it has really sent. The assumed speed halves after each timeout.
  */
 const BYTES_PER_MS = 1_000
 const MIN_BYTES_PER_MS = 10
 /**
- * How long the assumed speed stays lower after a timeout. A reply does not reset it, because small requests succeed
- * even on a slow network.
+ * How long the assumed upload speed stays reduced after a timeout. A reply does not reset the speed, because small
+ * requests succeed even on a slow network.
  */
 const SLOW_LINK_MS = 600_000
 

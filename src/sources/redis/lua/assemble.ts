@@ -137,7 +137,8 @@ class Linker {
     if (used) this.#used.set(used, () => where(node))
     if (node.type !== 'CallExpression' || node.base.type !== 'Identifier' || node.base.name !== 'call') return
     const command = textOf(node.arguments[0]) ?? 'a command without a fixed name'
-    // `TIME` is not in the list that is checked at run time, because it takes no key and runs before the first write.
+    // `TIME` is allowed although it is not in `commands`, the list whose permissions the Lua script checks before its
+    // first write. `TIME` takes no key, and itself runs before that write.
     if (command !== 'TIME' && !this.commands.includes(command))
       throw new Error(`${where(node)}: access lists do not allow ${command}`)
   }

@@ -4,7 +4,10 @@ import { ANY_ID } from '../../contract/driver/hints.ts'
 import type { Changes } from '../lifecycle/changes.ts'
 import { NEVER } from '../lifecycle/message.ts'
 
-/** Turns the changes of one queue into hints, which wake the consumers and callers that wait in this process. */
+/**
+ * Wakes the code in this process that waits on one queue: consumers, and callers that await a message's result. It
+ * converts a summary of the queue's changes into wake-up events (*hints*).
+ */
 export class HintBoard {
   readonly hints = new Subject<Hint>()
   /** Ids of messages whose outcome a caller waits for. */

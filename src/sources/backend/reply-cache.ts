@@ -23,7 +23,8 @@ interface Execution {
 interface Session {
   floor: number
   /**
-   * The replies, indexed by `seq - floor` and then by part. A request can have several parts, each with its own reply.
+   * The cached replies, indexed by the request's number minus `floor`, and then by `part`. A request that the driver
+   * splits into several operations has one reply for each.
    */
   replies: (Execution | undefined)[][]
 }
@@ -35,11 +36,13 @@ export class ReplyCache {
   readonly #sessions = new Map<string, Session>()
 
   /**
-   * Runs a request, or one part of it, and returns its reply. A retry gets the same reply, even while the first call is
-   * still running. Rejects with `TokenExpiredError` if the requester has already confirmed that it received the reply.
+   * Runs a request and returns its reply. If the driver splits a request into several operations, `part` numbers them.
+   * A retry gets the same reply, even while the first call is still running. Rejects with `TokenExpiredError` if the
+   * requester has already confirmed that it received the reply.
    *
-   * If `token.after` names an earlier request, `run` receives a `checkOrder` function. It must call that just before it
-   * changes anything. `checkOrder` throws if the earlier request was lost.
+   * If `token.after` names an earlier request that must take effect first, `run` receives a `checkOrder` function.
+   * `run` must call it just before it changes anything. `checkOrder` throws if the earlier request has not reached the
+   * store.
    */
   once<T>(token: RequestToken, run: (checkOrder?: () => void) => Promise<T>, part = 0): Promise<T> {
     const { replies, floor } = this.#sessionOf(token)
@@ -67,7 +70,8 @@ export class ReplyCache {
   }
 
   /**
-   * Returns the session of a request, and discards the replies below `floor`, which the requester has already received.
+   * Returns the cached replies of one requester (a *session*). It first discards the replies to requests numbered below
+   * `floor`, because the requester has confirmed that it has received those.
    */
   #sessionOf({ session: name, floor }: RequestToken): Session {
     let session = this.#sessions.get(name)
@@ -92,14 +96,15 @@ function unlink(execution: Execution): void {
 }
 
 /**
- * Throws if the request that must precede this one was lost. Earlier requests whose callers have given up are skipped,
- * because they no longer need to run.
+ * Throws if the request that must take effect before this one has not reached the store. Earlier requests whose callers
+ * have aborted are skipped, because they no longer need to run.
  */
 function checkOrder(execution: Execution): void {
   let earlier = execution.after
   while (earlier?.caller?.aborted) earlier = earlier.after
   if (earlier !== null && !earlier?.isLost) return
-  // Set the flag now instead of when the promise rejects, because the next request may run in the same transaction.
+  // Mark this request as failed now, and not only when its promise rejects. The next request may depend on this one,
+  // and may run in the same transaction.
   execution.isLost = true
   throw new BackendUnavailableError('an earlier request has not reached the store')
 }

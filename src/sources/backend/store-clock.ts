@@ -28,8 +28,8 @@ let lastWall = wallNow()
 
 /** Returns the time of the memory backend, in epoch milliseconds. */
 export function storeNow(): number {
-  // The two origins differ only under a test runner's fake timers. Adding the difference makes the store report the
-  // faked date.
+  // `performance.timeOrigin` and `CLOCK_ORIGIN` differ only under a test runner's fake timers. Adding the difference
+  // makes the store report the faked date.
   return readClocks(REAL_CLOCK) + (performance.timeOrigin - CLOCK_ORIGIN) + slept
 }
 
@@ -56,7 +56,7 @@ export function jumpedMs(): number {
   return jumped
 }
 
-/** Whether the etcd clock has jumped back, and is still behind its furthest forward offset. */
+/** Whether the wall clock has been set back, and the etcd clock is still behind where it would otherwise be. */
 export function hasGoneBack(): boolean {
   return jumped < slept
 }

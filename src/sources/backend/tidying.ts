@@ -13,8 +13,8 @@ import { REAL_CLOCK } from '../../contract/runtime/clock.ts'
 const MIN_PAUSE_MS = 600_000
 const MAX_PAUSE_MS = 86_400_000
 /**
- * The pause between rounds is this multiple of the last round's duration, so a store with very many queues or keys is
- * cleaned less often.
+ * The pause between two clean-ups of all queues is this multiple of the last clean-up's duration. So a store with very
+ * many queues or keys is cleaned less often.
  */
 const PAUSE_FACTOR = 1_000
 
@@ -30,7 +30,7 @@ export interface TidiedDriver {
 export interface TidiedStore {
   queueNames(): Promise<readonly string[]>
   open(queue: string): TidiedDriver
-  /** Whether the process still has an open queue. A running round stops when this becomes `false`. */
+  /** Whether the process still has an open queue. A running clean-up stops when this becomes `false`. */
   isInUse(): boolean
 }
 

@@ -20,7 +20,10 @@ export class ClaimOrder {
     this.clock = clock
   }
 
-  /** Records a change to the queue by the process `holder`. It was a claim if the fence has changed. */
+  /**
+   * Records that the process `holder` has changed the queue. The queue's `fence` increases with each claim, so a new
+   * value means that the process has claimed a message.
+   */
   update(holder: string, fence: number): void {
     if (fence === this.#fence) return
     this.#fence = fence
@@ -29,8 +32,8 @@ export class ClaimOrder {
   }
 
   /**
-   * Returns how many turns this process should wait before it claims. In each turn, one process per ready message
-   * claims.
+   * Returns how many time steps this process should wait before it tries to claim. In each step, as many processes try
+   * as there are `ready` messages.
    */
   turnsToWait(ready: number): number {
     const index = this.#holders.indexOf(this.own)

@@ -24,8 +24,9 @@ import type { Store } from './store.ts'
 
 const RESTART_MS = 500
 /**
- * How often a temporary watch checks whether it is still needed. This is short, because an open watch keeps the process
- * from exiting.
+ * A process without consumers starts a temporary etcd watch while it competes with other writers. This is how often it
+ * checks whether that watch is still needed. The interval is short, because an open watch keeps the process from
+ * exiting.
  */
 const BRIEF_WATCH_MS = 1_000
 
@@ -37,8 +38,9 @@ export class EtcdHints {
   readonly stream: Observable<Hint>
   #listeners = 0
   /**
-   * The revision at which the queue was last removed. A removal also deletes the lease markers. Those events must be
-   * ignored, because the leases are still alive and may have new claims.
+   * The etcd revision at which the queue was last removed. A removal also deletes the keys that mark live leases, which
+   * normally signals that a lease has expired. Those events must be ignored, because the leases are still alive and may
+   * have new claims.
    */
   #removalRevision: number | undefined
   /** `undefined` until the watch has started or failed. */
@@ -58,7 +60,7 @@ export class EtcdHints {
 
   onLeaseState(state: LeaseState): void {
     this.board.hints.next({ kind: 'lease', state })
-    // The `'up'` hint makes the consumers verify all the claims that they hold.
+    // One of our leases has expired. An `'up'` event makes the consumers check which of their claims are still valid.
     if (state === 'expired' && this.#isWatching) this.board.hints.next({ kind: 'up' })
   }
 
@@ -136,8 +138,8 @@ export class EtcdHints {
       if (ready === 0) this.#cancelWake()
       else if (changes.isReady) this.#wakeInTurn(this.#order.turnsToWait(ready) * this.store.waitList.turnMs)
     } catch {
-      // The head is unreadable, as when a newer release has written it. Wake the consumers, so that their next claim
-      // reports the error.
+      // The queue's head (the etcd value with its counters and settings) cannot be decoded, for example because a newer
+      // release has written it. Wake the consumers, so that their next claim reports the error.
       this.board.hints.next({ kind: 'ready' })
     }
   }

@@ -17,7 +17,10 @@ import type { EtcdClient } from './client/client.ts'
 /** A lease that no claim has used for this time is revoked. */
 const IDLE_MS = 60_000
 const MIN_MS = 2_000
-/** The longest interval between two checks of a lease. A lease counts as worn one interval after its last renewal. */
+/**
+ * The longest interval between two periodic checks of a lease. One interval after its last renewal, a lease must be
+ * renewed again before it gets a new claim.
+ */
 const MAX_CHECK_MS = 1_000
 /**
  * The number of checks per lease length. Once a third of the lease has elapsed, the checks try to renew it until one
@@ -25,13 +28,16 @@ const MAX_CHECK_MS = 1_000
  */
 const CHECKS = 10
 /**
- * While a lease has more than `HURRY_MS` left, renewal attempts are `RETRY_MS` apart, which is longer than their
- * deadline. If the network is down, overlapping calls would keep an idle process alive for the whole lease.
+ * While a lease has more than `HURRY_MS` left, attempts to renew it are `RETRY_MS` apart, which is longer than one
+ * attempt can take. So if the network is down, there are gaps between the attempts, in which an idle process can exit.
  */
 const HURRY_MS = 8_000
 const RETRY_MS = 3_000
 const RENEWAL_DEADLINE_MS = 2_000
-/** A lease that is granted to extend a claim gets this much extra time, so that other extensions can share it. */
+/**
+ * A lease that is granted to extend one claim gets this much extra time, so that claims which are extended a moment
+ * later can share it.
+ */
 const EXTRA_MS = 1_000
 
 interface KeptLease {
@@ -41,7 +47,7 @@ interface KeptLease {
   /** When the lease expires, on the monotonic clock. */
   until: number
   usedAt: number
-  /** When etcd last confirmed it. */
+  /** When etcd last confirmed a grant or a renewal of the lease. */
   confirmedAt: number
   /** When its last renewal was sent. */
   triedAt: number
@@ -87,8 +93,8 @@ export class Leases {
   }
 
   /**
-   * Finds a lease that is not renewed, and expires shortly after `ms`, for extending a claim. If such a lease were
-   * renewed, a dead process's message would return up to a whole extension late.
+   * Finds a lease for extending a claim by `ms`: one that expires shortly after that, and is never renewed. If the
+   * lease were renewed and this process died, the message would return to the queue up to a whole extension too late.
    */
   findEndingIn(ms: number): string | undefined {
     const earliest = this.clock.now() + ms
@@ -110,8 +116,8 @@ export class Leases {
   }
 
   /**
-   * Whether a lease should be renewed before it gets a new claim. The age counts from etcd's response. Counted from the
-   * request, every lease would be worn on a slow network.
+   * Whether a lease was renewed too long ago to get a new claim, and must be renewed first. The time counts from etcd's
+   * response. If it counted from the request, then on a slow network even a freshly renewed lease would be too old.
    */
   isWorn(id: string, at: number): boolean {
     const kept = this.#live.get(id)
@@ -120,8 +126,8 @@ export class Leases {
   }
 
   /**
-   * Renews all continuously renewed leases in parallel. If they were renewed in sequence, the first could be worn again
-   * before the last is done.
+   * Renews all continuously renewed leases, in parallel. If they were renewed in sequence, the first could need another
+   * renewal before the last is done.
    */
   async renewAll(): Promise<void> {
     const keptAlive = [...this.#live.values()].filter(({ isKeptAlive }) => isKeptAlive)
@@ -158,8 +164,8 @@ export class Leases {
   }
 
   /**
-   * Stops all renewals, and revokes the leases that no claim needs. The others are left to expire, because a client of
-   * the HTTP server may still be processing their messages.
+   * Stops all renewals, and revokes the leases that no claim needs. The other leases are left to expire. This process
+   * may be Millrace's HTTP server, whose remote workers may still be processing those messages.
    */
   async close(isNeeded: (id: string) => boolean): Promise<void> {
     const all = [...this.#live.values()]
@@ -183,8 +189,8 @@ export class Leases {
     if (!this.isLive(kept.id) || !kept.isKeptAlive) return
     const now = this.clock.now()
     if (now - kept.usedAt > Math.max(IDLE_MS, 2 * kept.ttlMs)) void this.#revoke(kept)
-    // Do not wait for an earlier renewal, which may be stuck on a dead member. If this renewal fails, a later check
-    // retries it.
+    // Do not wait for an earlier renewal, which may be stuck on a dead etcd server. If this renewal fails, a later
+    // check retries it.
     else this.#renewIfDue(kept, now).catch(() => {})
   }
 

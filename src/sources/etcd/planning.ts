@@ -30,14 +30,14 @@ export interface Planned {
   readonly plan: Plan
   /** The queue of the operations. */
   readonly queue: EtcdQueue
-  /** Whether the plan stores new messages, in this queue or in another. */
+  /** Whether the transaction stores new messages, in this queue or in another. */
   readonly hasArrivals: boolean
   /**
-   * Whether it is harmless if etcd applies the transaction late. That is so if it grants no claim, and has no operation
-   * whose caller could abort.
+   * Whether it is harmless if etcd applies the transaction late, after an outage. That is the case if the transaction
+   * makes no new claim, and has no operation whose caller could abort it.
    */
   readonly mayArriveLate: boolean
-  /** The functions that settle the promises of the operations in the plan. */
+  /** One function for each operation in the transaction. Each resolves or rejects that operation's promise. */
   readonly answers: readonly (() => void)[]
 }
 
@@ -45,8 +45,8 @@ export interface Planned {
  * Runs the operations against the cached values until the transaction is full. Each operation sees the changes of the
  * previous ones.
  *
- * Each operation starts with the queue's upkeep. If the first operation and its upkeep do not fit into one transaction,
- * the plan contains only the upkeep.
+ * Each operation first processes whatever is due in the queue, such as elapsed delays. If that work and the first
+ * operation do not fit into one transaction together, the transaction contains only that work.
  */
 export function planOperations(
   keys: Keys,
@@ -73,8 +73,8 @@ export function planOperations(
   for (const each of queues.values()) each.finish(each === queue ? txnNumber : undefined)
   if (plan.bytes > MAX_TXN_BYTES && answers.length > 0) {
     const shorter = planOperations(keys, operations.slice(0, answers.length - 1), newPlan, txnNumber)
-    // If the operation is too large on its own, keep it in the plan so that it fails now. It could otherwise be
-    // postponed behind new upkeep forever.
+    // If the operation is too large even on its own, keep it in the transaction, so that it fails now. If it were
+    // postponed, new due work could keep pushing it back forever.
     const fitsAlone = plan.bytes - shorter.plan.bytes <= MAX_TXN_BYTES
     if (shorter.answers.length > 0 || fitsAlone) return shorter
   }

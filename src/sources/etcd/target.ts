@@ -47,8 +47,8 @@ interface Address {
 const PORT = 2379
 const HOSTS = 'an address without a user, or a list of such addresses'
 /**
- * Matches gRPC's own address schemes. Such an address is passed on unchanged, because a comma in it does not separate
- * hosts in our sense.
+ * Matches gRPC's own address schemes, such as `unix:` and `ipv4:`. Such an address is passed on unchanged, and is not
+ * split at commas like a list of hosts.
  */
 const GRPC_ADDRESS = /^(?:unix|unix-abstract|dns|ipv4|ipv6):(?!\d+(?:$|,))/
 

@@ -21,8 +21,8 @@ import type { Get, KeyValue, Op } from './client/client.ts'
 import { endOf, type Keys } from './records.ts'
 
 /**
- * How long a process waits for those ahead of it, as a multiple of its average transaction time. With `MAX_TXN_MS`,
- * that is at most one second.
+ * How long a process waits for the processes ahead of it to write, as a multiple of its average transaction time. That
+ * time is capped by `MAX_TXN_MS`, so the wait is at most one second.
  */
 const WAIT_TXNS = 20
 const MIN_WAIT_MS = 20
@@ -32,7 +32,10 @@ const MIN_TURN_MS = 3
  * waits.
  */
 const MAX_TXN_MS = 50
-/** After this many conflicts, each within `apartMs` of the previous one, a watch is cheaper than the retries. */
+/**
+ * After this many conflicts, each within `apartMs` of the previous one, the process starts an etcd watch. Keeping its
+ * cache current that way is cheaper than the retries.
+ */
 const FREQUENT = { conflicts: 3, apartMs: 250 }
 
 export class WaitList {
@@ -46,11 +49,11 @@ export class WaitList {
   readonly #own: string
   /** This process's entry as last read, or `undefined` if it is not in the list. */
   #entry: KeyValue | undefined
-  /** The entries ahead of ours, the first of the wait list first. */
+  /** The entries of the processes that may write before this one, in the order of their turns. */
   #ahead: readonly KeyValue[] = []
   /**
-   * The latest revisions of the entries that the watch has reported as changed. A watch event can arrive before the
-   * response that lists the older entry.
+   * For each entry that the watch has reported as changed, its latest revision. A watch event can arrive before a
+   * response that still lists the entry's older revision, and this map shows that the response is outdated.
    */
   readonly #changed = new Map<string, number>()
   /** How many other processes are in the wait list. */
@@ -78,16 +81,16 @@ export class WaitList {
   }
 
   /**
-   * Whether other processes are in the list, or our last two transactions both had conflicts. The process then needs a
-   * watch.
+   * Whether other processes are competing to write: some are in the wait list, or our last two transactions both had
+   * conflicts. This process then needs an etcd watch, to see when it is its turn.
    */
   get hasRivals(): boolean {
     return this.others > 0 || this.#conflicts > 1
   }
 
   /**
-   * Whether the cached head is often stale. That is typical for a steady producer whose messages a worker claims
-   * immediately.
+   * Whether our transactions often conflict, because the cached state of the queue is stale. That is typical for a
+   * steady producer whose messages a worker claims immediately.
    */
   get conflictsOften(): boolean {
     return this.#streak.conflicts >= FREQUENT.conflicts && this.clock.now() < this.#streak.endsAt
@@ -98,7 +101,10 @@ export class WaitList {
     return { get: this.#prefix, end: endOf(this.#prefix) }
   }
 
-  /** The operations that a commit adds: move to the end of the list, or leave it if no other process is waiting. */
+  /**
+   * The etcd operations to add to a successful write. They move this process to the end of the wait list, or remove it
+   * if no other process is waiting.
+   */
   get opsOnCommit(): Op[] {
     const removals = this.#overdue === undefined ? [] : [{ delete: this.#overdue }]
     if (!this.isInWaitList) return removals

@@ -11,11 +11,11 @@ import { FREE_SHARE } from '../lifecycle/counters.ts'
 import type { Message } from '../lifecycle/message.ts'
 
 const SHARE_OF_HEAP = 1 / 3
-/** A queue can always keep this many outcomes, even when memory is short. */
+/** A queue can always keep the records of this many finished messages, even when memory is short. */
 export const FEW_OUTCOMES = 1_000
 /**
- * The estimated heap size of an outcome with its id. `RESULT_BYTES` is the overhead of a result, in addition to its
- * bytes.
+ * The estimated heap size of the record of a finished message, with its id. A result adds its own bytes, plus the
+ * overhead `RESULT_BYTES`.
  */
 const OUTCOME_BYTES = 500
 const RESULT_BYTES = 200
@@ -24,7 +24,10 @@ interface Usage {
   bytes: number
 }
 
-/** The size of all outcomes in this process. It is global, because all memory backends share one heap. */
+/**
+ * The size of the records of all finished messages in this process. It is global, because all memory backends share one
+ * heap.
+ */
 let bytesOfAll = 0
 /**
  * Subtracts a queue's bytes when it is garbage-collected, because a program may discard a backend without closing it.
@@ -33,7 +36,7 @@ const dropped = new FinalizationRegistry<Usage>(({ bytes }) => {
   bytesOfAll -= bytes
 })
 
-/** Counts the bytes of the outcomes of one queue. */
+/** Counts the bytes that the records of one queue's finished messages use. */
 export class OutcomeRoom {
   readonly #usage: Usage = { bytes: 0 }
 

@@ -59,8 +59,8 @@ export function asOutageIfPassing(error: MillraceError): MillraceError {
 }
 
 /**
- * Whether a statement failed because another connection holds the lock, or because the user is using the shared
- * connection. The statement has changed nothing, and can be retried.
+ * Whether a statement failed because another connection holds the lock, or because the user's code is busy on the same
+ * connection (which happens with an in-memory database). The statement has changed nothing, and can be retried.
  */
 export function isBusy(error: unknown): boolean {
   if (isInTransaction(error) || isInUse(error)) return true
@@ -112,7 +112,10 @@ function isLasting(error: unknown): boolean {
   return PERMANENT.some(([name, number]) => hasCode(error, name, number))
 }
 
-/** Whether the shared connection is busy because the user is iterating over the rows of a query. */
+/**
+ * Whether the connection that the backend shares with the user is busy, because the user's code is iterating over the
+ * rows of a query.
+ */
 function isInUse(error: unknown): boolean {
   return textOf(error).includes('busy executing')
 }

@@ -26,17 +26,20 @@ import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.ts'
 
 const POLL_MS = 20
 
-/** The maximum number of watched messages that one poll checks. Later polls check the rest. */
+/**
+ * Code in this process can wait for a message to finish. One poll checks at most this many such messages, and later
+ * polls check the rest.
+ */
 const MAX_CHECKED = 500
 /**
- * With at most this many watched messages, they are checked as soon as the log watch sees a commit, and not only at the
- * next poll.
+ * If code is waiting for at most this many messages to finish, they are checked as soon as `fs.watch` reports a commit,
+ * and not only at the next poll.
  */
 const FEW_WATCHED = 10
 
 /**
- * Selects the claims whose cancellation was requested, and the claims that `queue.retry()` has revoked since the given
- * value of `cancels`.
+ * Selects the claimed messages whose cancellation was requested, and those whose claim `queue.retry()` has revoked. For
+ * the latter, it only returns the revocations after the given value of the queue's counter `cancels`.
  */
 const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
   WHERE queue = ? AND state = 2 AND dueAt IS NOT NULL AND isCancelRequested = 1
@@ -44,11 +47,14 @@ const CANCELLED_CLAIMS = `SELECT id FROM millrace_messages
 const PENDING = 'SELECT 1 FROM millrace_messages WHERE queue = ? AND id = ? AND state < 3'
 
 interface Board extends HintBoard {
-  /** The queue's row as it was when hints were last published. */
+  /**
+   * The queue's row in `millrace_queues`, as it was when its consumers were last woken. Changes are detected by
+   * comparing with it.
+   */
   seen?: Readonly<QueueRow>
   /**
-   * How many ids at the start of `watched` still need checking, because another process may have finished those
-   * messages.
+   * How many ids at the start of `watched` (the messages whose result is awaited) still need checking, because another
+   * process may have finished them.
    */
   unchecked?: number
 }
@@ -72,7 +78,10 @@ export class SqliteHints {
     this.busyTimeoutMs = busyTimeoutMs
   }
 
-  /** The hints of a queue. While there is a subscriber, a timer polls the file and keeps the process alive. */
+  /**
+   * Returns the events that wake a queue's consumers. While there is a subscriber, a timer polls the file and keeps the
+   * process alive.
+   */
   of(queue: string): Observable<Hint> {
     return defer(() => {
       this.#timer ??= setInterval(() => this.#poll(), POLL_MS)
@@ -84,7 +93,7 @@ export class SqliteHints {
     return this.#boardOf(queue).watched
   }
 
-  /** Publishes what a transaction of this process has changed. */
+  /** Wakes the consumers in this process after one of its own transactions has committed. */
   publish({ queues, now, statements }: Transaction): void {
     this.#followClock(now)
     for (const { name, changes, counters, loaded } of queues) {
@@ -146,7 +155,7 @@ export class SqliteHints {
     return true
   }
 
-  /** Publishes the hints for the commits of other connections. Returns whether the file has changed. */
+  /** Wakes the consumers if another connection has committed changes. Returns whether the file has changed. */
   #readChanges(statements: Statements): boolean {
     const version = dataVersionOf(statements)
     // Always read the rows of a shared in-memory database. The user writes through this same connection, which does not
@@ -173,7 +182,7 @@ export class SqliteHints {
     }
   }
 
-  /** Publishes the changes of other processes since the last hint. */
+  /** Wakes the consumers for whatever other processes have changed since the queue's row was last seen. */
   #publishOthers(board: Board, row: Readonly<QueueRow>, statements: Statements): void {
     const { seen } = board
     board.seen = row
@@ -195,8 +204,8 @@ function endingsIn({ ends, deaths, purged, dropped, cancelled, expired }: QueueR
 }
 
 /**
- * Checks a batch of the watched messages, and publishes hints for those that have finished. The others move to the end
- * of `watched`, so that the next batch is different.
+ * Checks a batch of the messages whose result is awaited, and wakes the waiting code for those that have finished. The
+ * unfinished ones move to the end of `watched`, so that the next batch checks different messages.
  */
 function checkWatched(board: Board, statements: Statements): void {
   const { watched, seen, unchecked = 0 } = board

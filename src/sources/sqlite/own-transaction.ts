@@ -52,8 +52,8 @@ export function ownTransactionOf(queue: string, backend: Connection): OwnTransac
   function performAlone<T>(database: SqliteDatabase, operation: Operation<T>): T {
     secondCopy.checkIfDue()
     const value = perform(database, queue, operation)
-    // Check the locks after the operation, because the user's transaction may not take the write lock until its first
-    // write.
+    // Check for another SQLite library again after the operation. That check inspects our write lock, which the user's
+    // transaction may not take until its first write.
     secondCopy.checkLocks('caller')
     return value
   }
@@ -137,7 +137,8 @@ function checkFiles(database: SqliteDatabase, backend: Connection): void {
   const known = files.get(database)
   const loss = known?.findLoss()
   if (loss) throw loss
-  // If the file had no log at the last check, record its files again. It gets a log once the backend opens it.
+  // The database had no write-ahead log at the last check, and gets one once the backend opens it. So until the log
+  // exists, record the connection's files again each time.
   if (known?.hasLog) return
   backend.checkFiles()
   checkNoDeletedIndex(backend.target.path)

@@ -21,8 +21,8 @@ const UPDATE_CLOCK = 'UPDATE millrace_meta SET clock = ?'
 const MOVE_LEASES = `UPDATE millrace_messages SET dueAt = dueAt + ?
   WHERE queue IN (SELECT id FROM millrace_queues) AND state = 2 AND dueAt IS NOT NULL`
 /**
- * Shifts the cooldowns and the rate windows (see `lifecycle/gate.ts`) of all keys. `MOVE_GATES` does the same for the
- * queues.
+ * Shifts the cooldowns and the recent claim times of all message keys, after the clock has jumped back. `MOVE_GATES`
+ * does the same for the queue-wide limits.
  */
 const MOVE_KEY_QUEUES = `UPDATE millrace_lines SET restsUntil = restsUntil + ? * (restsUntil > 0),
   dueAt = dueAt + ?, starts = ${movedStarts('starts')} WHERE queue IN (SELECT id FROM millrace_queues)`

@@ -75,8 +75,8 @@ export interface WatchListener {
 }
 
 /**
- * A granted or renewed lease. `sentAt` is when the request was sent, on the client's clock, so etcd started the lease's
- * TTL no earlier than that.
+ * A granted or renewed etcd lease. `sentAt` is when the request was sent, by the client's clock. etcd cannot have
+ * started the lease's TTL earlier, so counting from `sentAt` never overestimates the remaining time.
  */
 export interface LeaseTerm {
   readonly id: string
@@ -104,8 +104,8 @@ export class EtcdClient {
   /**
    * Sends a transaction. After a `BackendUnavailableError`, it may or may not have been applied.
    *
-   * A transaction with puts is not retried here. A retry could fail its compare because the first try succeeded, and
-   * only the caller can detect that.
+   * A transaction with puts is not retried here. If the first try succeeded unnoticed, the retry would fail its
+   * conditions and look like a conflict. Only the caller can tell those cases apart.
    */
   async txn(compare: readonly Compare[], success: readonly Op[], failure: readonly Op[]): Promise<TxnReply> {
     const request = {

@@ -13,7 +13,7 @@ import { optionsOfMembers } from './options.ts'
 import { Silence } from './silence.ts'
 
 const DEADLINE_MS = 2_000
-/** The deadline when there is another member to try. */
+/** The deadline of a call if the cluster has another server to try. */
 const SHORT_DEADLINE_MS = 600
 /** The deadline of a call is extended by the time needed to transfer its bytes at 4 Mbit/s. */
 const BYTES_PER_MS = 500
@@ -23,13 +23,13 @@ const BYTES_PER_MS = 500
  */
 const MAX_STRETCH = 64
 /**
- * The cap on the doubled deadline while there is no connection yet. Connecting takes only a few round trips, so a
- * longer wait would just delay the next try, or the exit of a program that has given up.
+ * The cap on a call's deadline, which doubles after timeouts, while there is no connection yet. Connecting takes only a
+ * few round trips. A longer wait would only delay the next try, or the exit of a program that has stopped waiting.
  */
 const MAX_CONNECT_MS = 2_400
 /**
- * The deadlines return to normal after this long without a timeout. A success does not reset them, because that call
- * may have been a smaller one.
+ * Deadlines that were doubled return to normal after this long without a timeout. A success does not reset them,
+ * because the successful call may have been smaller than the one that timed out.
  */
 const STRETCHED_MS = 10_000
 
@@ -47,7 +47,10 @@ export class Cluster {
   readonly #name: string
   readonly #members: readonly Member[]
   readonly #deadlineMs: number
-  /** The index of the current member. It starts at random, so that processes spread across the members. */
+  /**
+   * The index of the etcd server that currently gets all calls. It starts at a random value, so that processes spread
+   * across the servers.
+   */
   #memberIndex: number
   readonly #onLeave = new Set<() => void>()
   #stretch = 1
@@ -65,8 +68,8 @@ export class Cluster {
   }
 
   /**
-   * Sends a call, and fails over until a member responds. Each member is tried once. A single member is tried twice,
-   * because its connection may have been dropped while idle.
+   * Sends a call, and fails over from server to server until one responds. Each server is tried once. If there is only
+   * one server, it is tried twice, because its connection may have been dropped while idle.
    *
    * Rejects with `BackendError` after a permanent error, and with `BackendUnavailableError` otherwise.
    */
@@ -81,22 +84,25 @@ export class Cluster {
     }
   }
 
-  /** Switches to the next member for all further calls. */
+  /** Switches to the next etcd server for all further calls. */
   leaveMember(): void {
     if (this.#members.length === 1) return
     this.#memberIndex += 1
     for (const listener of [...this.#onLeave]) listener()
   }
 
-  /** Registers a listener for a switch to another member. Returns a function that removes it. */
+  /**
+   * Registers a listener that is called after each switch to another etcd server. Returns a function that removes the
+   * listener.
+   */
   onLeave(listener: () => void): () => void {
     this.#onLeave.add(listener)
     return () => void this.#onLeave.delete(listener)
   }
 
   /**
-   * Converts an error to a Millrace error. gRPC only gives the cause of a connection failure in the first error after
-   * each connection attempt, so later errors reuse that one.
+   * Converts an error to a Millrace error. gRPC names the cause of a connection failure only in the first error after
+   * each attempt to connect. For the later errors, this returns that first error again.
    */
   asError(error: unknown): Error {
     if (isLasting(error)) return asBackendError(error, this.#name)
@@ -118,8 +124,8 @@ export class Cluster {
       return await (this.#members[memberIndex % length] as Member).send(send, Math.min(ms, maxDeadlineMs))
     } catch (error) {
       if (isTimeout(error) && ms <= maxDeadlineMs) this.#onTimeout(error, stretch)
-      // Switch only if no other call has done so already. If concurrent failures each switched, they could cycle back
-      // to the dead member.
+      // Switch to the next server only if no other call has done so already. If each of several concurrent failures
+      // switched, they could cycle back to the dead server.
       if (!isLasting(error) && memberIndex === this.#memberIndex) this.leaveMember()
       throw error
     }

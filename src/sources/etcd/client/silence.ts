@@ -10,8 +10,8 @@ import type { Clock } from '../../../contract/runtime/clock.ts'
 import { isLasting } from './errors.ts'
 
 /**
- * Retries are only spaced out after this long without a response. A shorter outage may be a failover, during which acks
- * are still waiting.
+ * Retries are only spaced out once etcd has not responded for this long. A shorter outage may be a failover, and
+ * pending acks should then be retried quickly.
  */
 const LONG_MS = 5_000
 const GAP_MS = 1_400
@@ -19,7 +19,7 @@ const NEVER = Number.POSITIVE_INFINITY
 
 export class Silence {
   readonly clock: Clock
-  /** When the first call that has failed since the last response was sent. */
+  /** The start of the current outage: the send time of the first call that has failed since etcd last responded. */
   #beganAt = NEVER
   #running = 0
   #lastEndedAt = 0
@@ -28,7 +28,10 @@ export class Silence {
     this.clock = clock
   }
 
-  /** Whether a retry must wait. Any response from etcd clears this. */
+  /**
+   * Whether a retry must wait for now. During a long outage, that is the case while any call is in flight, and for
+   * `GAP_MS` afterwards. Any response from etcd ends the outage.
+   */
   get holdsRepeats(): boolean {
     const now = this.clock.now()
     return now > this.#beganAt + LONG_MS && (this.#running > 0 || now < this.#lastEndedAt + GAP_MS)

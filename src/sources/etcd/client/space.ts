@@ -13,8 +13,8 @@ const REMEDY =
   'raise --quota-backend-bytes. Deleted data frees its space only after etcdctl compaction and etcdctl defrag'
 
 /**
- * Returns the space of the fullest member that responds, because one full member blocks the writes of the whole
- * cluster.
+ * Returns the space figures of the fullest etcd server that responds, because one full server blocks the writes of the
+ * whole cluster.
  */
 export async function spaceOf({ hosts, credentials }: IOptions): Promise<StoreSpace | undefined> {
   const pages = await Promise.all([hosts].flat().map((host) => metricsOf(host, credentials).catch(() => '')))

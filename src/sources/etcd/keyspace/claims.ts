@@ -25,7 +25,7 @@ import {
 } from '../records.ts'
 import { Progress } from './progress.ts'
 
-// The size is chosen so that a full record and a message of 1 MiB fit into one transaction.
+// The size is chosen so that a full list of claims and a message of 1 MiB fit into one transaction.
 /**
  * The maximum size of the record that lists the claims of one process or HTTP server in one queue. That is about 1,300
  * claims, or fewer with long ids. At this limit, the process gets no more messages until it settles some.
@@ -33,7 +33,7 @@ import { Progress } from './progress.ts'
  */
 const FULL_RECORD_BYTES = 350_000
 const MAX_PROCESSES = 10_000
-/** A record without claims that has not changed for this time is deleted. */
+/** A process's stored list of claims is deleted once it has been empty and unchanged for this long. */
 const UNUSED_MS = 24 * 3_600_000
 
 /** A claim, with the name of the process that holds it. */
@@ -45,8 +45,8 @@ interface EtcdClaim extends ClaimRecord {
 }
 
 /**
- * The claims of one process, by message id. `storedBytes` and `bytes` are the size of its record before and after this
- * plan.
+ * The claims of one process, by message id. `storedBytes` and `bytes` are the size of its stored list before and after
+ * the planned transaction.
  */
 interface Holding {
   readonly claims: Map<string, ClaimRow>
@@ -70,7 +70,7 @@ export function claimOf([holder, row]: HeldClaim): EtcdClaim {
   return { token, fence, claimedAt, consumer, isAtMostOnce, isCancelRequested, progress: undefined, row }
 }
 
-/** The size that one claim adds to the JSON of its record, including the comma. */
+/** The bytes that one claim adds to its process's stored JSON list of claims, including the comma. */
 function bytesOf(row: ClaimRow): number {
   return Buffer.byteLength(JSON.stringify(row)) + 1
 }
@@ -79,7 +79,7 @@ export class Claims {
   readonly keys: Keys
   readonly plan: Plan
   readonly now: number
-  /** How many claims the plan has granted. */
+  /** How many new claims the planned transaction contains. */
   granted = 0
   readonly progress: Progress
   readonly #byHolder = new Map<string, Holding>()
@@ -98,12 +98,12 @@ export class Claims {
     return this.#changed.size > 0
   }
 
-  /** Whether the plan changes claims of other processes. */
+  /** Whether the planned transaction changes claims of other processes. */
   get hasForeignChanges(): boolean {
     return [...this.#changed.keys()].some((holder) => holder !== this.plan.holder)
   }
 
-  /** The size of the records of other processes that the plan will write. */
+  /** The total size of the other processes' lists of claims that the planned transaction rewrites. */
   get foreignBytes(): number {
     let sum = 0
     for (const [holder, { bytes }] of this.#changed) if (holder !== this.plan.holder) sum += bytes
@@ -114,7 +114,10 @@ export class Claims {
     return this.#holdingOf(this.plan.holder).bytes >= FULL_RECORD_BYTES
   }
 
-  /** Whether this plan brings a full record back below `FULL_RECORD_BYTES`, so that its process can claim again. */
+  /**
+   * Whether the planned transaction shrinks some process's full list of claims below `FULL_RECORD_BYTES`, so that this
+   * process can claim again.
+   */
   get makesRoom(): boolean {
     const records = [...this.#changed.values()]
     return records.some(({ storedBytes, bytes }) => storedBytes >= FULL_RECORD_BYTES && bytes < FULL_RECORD_BYTES)
@@ -131,8 +134,8 @@ export class Claims {
   }
 
   /**
-   * Finds the claim that a token refers to, in whichever process's record it is. Returns `undefined` if the claim has
-   * expired or does not exist.
+   * Finds the claim that a token refers to, whichever process holds it. Returns `undefined` if the claim has expired or
+   * does not exist.
    */
   find(id: string, token: string): HeldClaim | undefined {
     const { holder, fence, secret } = partsOf(token)
@@ -141,7 +144,10 @@ export class Claims {
     return this.#isLive(holder, claim) ? [holder, claim] : undefined
   }
 
-  /** Whether this plan has found expired claims that it has not taken back yet. */
+  /**
+   * Whether some of the expired claims that were found are still stored, because their messages have not been returned
+   * to the queue yet.
+   */
   get hasExpired(): boolean {
     return this.expired.length > 0
   }
@@ -152,7 +158,7 @@ export class Claims {
     return this.#expired.find((held) => this.#isStored(held))
   }
 
-  /** The expired claims that this plan has found, but not taken back yet. */
+  /** The expired claims that were found, and whose messages have not been returned to the queue yet. */
   get expired(): HeldClaim[] {
     return (this.#expired ?? []).filter((held) => this.#isStored(held))
   }
@@ -197,14 +203,17 @@ export class Claims {
     this.progress.delete(row)
   }
 
-  /** Returns the changed records as key-value pairs to write. This process's own record gets `txnNumber`. */
+  /**
+   * Returns the changed lists of claims, one per process, as etcd keys and values to write. This process's own list
+   * also gets `txnNumber`, the number of this transaction.
+   */
   records(txnNumber: number | undefined): (readonly [key: string, value: Buffer])[] {
     if (txnNumber !== undefined) this.#change(this.plan.holder)
     return [...this.#changed.keys()].map((name) => {
       const key = this.keys.holders + name
       const stored = name === this.plan.holder ? undefined : this.plan.get(key)
-      // Keep the `txnNumber` in another process's record. That process needs it to find out whether its last
-      // transaction was applied.
+      // When rewriting another process's list of claims, keep its `txnNumber`. That process needs the number to find
+      // out whether its last transaction was applied.
       const record: HolderRecord = {
         ...(stored
           ? decodeHolder(stored)
@@ -247,8 +256,8 @@ export class Claims {
   #holdingOf(holder: string): Holding {
     const known = this.#byHolder.get(holder)
     if (known) return known
-    // Assume that our own record is absent if it is not cached, as in a queue to which we only forward messages. That
-    // saves a read.
+    // If our own list of claims is not cached, assume that it does not exist, which saves a read. That is typical for a
+    // queue to which we only forward messages. The transaction verifies the assumption.
     const isOwn = holder === this.plan.holder
     const stored = this.plan.get(this.keys.holders + holder, !isOwn)
     const record = stored && decodeHolder(stored)
@@ -261,8 +270,8 @@ export class Claims {
   }
 
   /**
-   * Whether a claim is still valid. This process checks its own claims against its clock, and the claims of other
-   * processes against their lease markers.
+   * Whether a claim is still valid. For its own claims, this process compares the expiry with its clock. For another
+   * process's claim, it checks that the lease's *marker* still exists: a key that etcd deletes when the lease expires.
    */
   #isLive(holder: string, { dueAt, lease, extender }: ClaimRow): boolean {
     if (holder !== this.plan.holder) return this.#markedLeases().has(lease)
@@ -271,8 +280,8 @@ export class Claims {
   }
 
   /**
-   * Chooses the lease and the expiry time for a new or renewed claim. A process only renews its own leases, so renewing
-   * another process's claim moves that claim to one of ours.
+   * Chooses the etcd lease and the expiry time for a new or renewed claim. A process only keeps its own etcd leases
+   * alive. So when it renews another process's claim, it moves that claim to one of its own leases.
    */
   #termOf(holder: string, present: string | undefined, dueAt: number, ms: number) {
     const { leases } = this.plan
@@ -281,16 +290,16 @@ export class Claims {
     if (endsAt < dueAt && leases.isWorn(lease, this.now)) this.plan.prepareLease ??= () => leases.renewAll()
     const extender = holder === this.plan.holder ? undefined : this.plan.holder
     if (extender) leases.lend(lease)
-    // If the plan needs a lease first, it is discarded and run again. Keep the full `dueAt` then, so that the claim
-    // does not expire in the middle of this run.
+    // If a lease must first be granted or renewed, this run is discarded, and the operations run again afterwards. In
+    // that case keep the full `dueAt`, so that the claim does not seem to expire during the discarded run.
     return { lease, extender, dueAt: this.plan.prepareLease ? dueAt : Math.min(dueAt, endsAt) }
   }
 
   /**
-   * Returns the claim's current lease if that lasts for `ms`, and otherwise another lease.
+   * Returns the claim's current etcd lease if that lasts for `ms`, and otherwise another lease.
    *
-   * Another process's claim never gets a lease that we keep renewing. Only a claim's holder expires it by the clock, so
-   * it could otherwise live forever.
+   * Another process's claim never gets one of the leases that we renew continuously. Only the process that holds a
+   * claim checks its expiry time. If that process crashed, our renewals would keep its claim alive forever.
    */
   #chooseLease(ms: number, holder: string, present: string | undefined): string {
     const { leases } = this.plan
@@ -299,7 +308,8 @@ export class Claims {
     const keptAlive = holder === this.plan.holder ? leases.findKeptAlive(ms) : undefined
     const lease = keptAlive ?? (isNew ? undefined : leases.findEndingIn(ms))
     if (lease === undefined) {
-      // No existing lease fits. `Store` grants one and plans again, so this empty id is never stored.
+      // No existing lease fits. `Store` will grant one and rerun the operations, so this empty lease id is never
+      // stored.
       this.plan.prepareLease ??= () => leases.grant(ms, isNew)
       return ''
     }
@@ -318,20 +328,23 @@ export class Claims {
     return this.plan.range(holders, endOf(holders), MAX_PROCESSES)
   }
 
-  /** The ids of the leases that are still alive, according to their marker keys. */
+  /**
+   * The ids of the etcd leases that are still alive. Each has a marker key, which etcd deletes when the lease expires.
+   */
   #markedLeases(): ReadonlySet<string> {
     const { markers } = this.keys
     return new Set(this.plan.range(markers, endOf(markers), MAX_PROCESSES).map(({ key }) => key.slice(markers.length)))
   }
 
   /**
-   * Finds the expired claims. Our own claims are checked in every plan. Those of other processes are only checked while
-   * `isRecovering`, because that costs reads.
+   * Finds the expired claims. Our own claims are checked for every transaction. Checking the claims of other processes
+   * costs reads, so that only happens from time to time, when `isRecovering` is set.
    */
   #findExpired(claimed: number): HeldClaim[] {
     const { holder, isRecovering } = this.plan
     const mayBeLost = isRecovering && claimed > this.own.size
-    // Group the claims by process, because a transaction rewrites the whole record of each process that it touches.
+    // Keep the claims grouped by process. A transaction rewrites the whole list of each process that it touches, so it
+    // should touch as few as possible.
     const held = mayBeLost ? this.#byProcess() : this.#heldBy(holder)
     if (mayBeLost) this.#deleteUnusedRecords()
     return held.filter(([name, claim]) => !this.#isLive(name, claim))

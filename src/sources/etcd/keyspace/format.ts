@@ -11,8 +11,8 @@ import type { Plan } from '../plan.ts'
 import { isOldValue, type Keys } from '../records.ts'
 
 /**
- * A migration. It writes through the plan, so its changes are committed atomically with the count of applied
- * migrations.
+ * A migration of one queue. It adds its writes to the planned transaction, so they are committed atomically with the
+ * count of applied migrations.
  */
 export type Addition = (plan: Plan, keys: Keys) => void
 
@@ -20,8 +20,8 @@ export type Addition = (plan: Plan, keys: Keys) => void
 export const ADDITIONS: readonly Addition[] = []
 
 /**
- * Applies the migrations that a queue lacks. Their count is stored among the head's counters, because every release
- * preserves unknown fields there.
+ * Applies the migrations that a queue lacks. The number of applied migrations is stored among the queue's counters,
+ * because every release preserves unknown fields there.
  */
 export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { additions?: number }): void {
   for (const add of ADDITIONS.slice(counters.additions)) {
@@ -35,7 +35,7 @@ export function applyAdditions(plan: Plan, keys: Keys, counters: Counters & { ad
  * increments. An old queue without any explicit setting has no `w/meta`, so `w/arrivals` is checked instead.
  */
 export function hasOldFormat(get: (key: string) => Buffer | undefined, { oldMeta, oldArrivals }: Keys): boolean {
-  // Request both keys up front, so that the plan fetches them in one round trip.
+  // Request both etcd keys before using either, so that they are fetched in one round trip.
   const [meta, arrivals] = [get(oldMeta), get(oldArrivals)]
   return isOldValue(meta ?? arrivals)
 }

@@ -18,12 +18,14 @@ export class KeyLimitRecords implements KeyLimitStore {
   readonly keys: Keys
   readonly plan: Plan
   /**
-   * The number of records is stored among the queue's counters, because every release preserves unknown fields there.
+   * The queue's counters, which also hold the number of keys with their own limits. That number is stored there because
+   * every release preserves unknown counters.
    */
   readonly counters: Counters & { keyLimits?: number }
   /**
-   * Whether this plan has changed any limits. It must then write the head, or another process could still commit a
-   * claim under the old limits.
+   * Whether the planned transaction changes any key's limits. It must then also rewrite the queue's head, the etcd key
+   * by which all transactions detect conflicts. Otherwise another process could still commit a claim under the old
+   * limits.
    */
   isChanged = false
 
@@ -54,8 +56,8 @@ export class KeyLimitRecords implements KeyLimitStore {
   }
 
   /**
-   * Returns the etcd key for a message key. Hex encoding makes the order consistent: etcd sorts by UTF-8 bytes, while a
-   * plan sorts by UTF-16 units.
+   * Returns the etcd key for a message key's limits. The message key is hex-encoded, so that etcd and our cache sort it
+   * the same way: etcd compares UTF-8 bytes, and JavaScript compares UTF-16 units.
    */
   #nameOf(key: string): string {
     return this.keys.rows('limits') + Buffer.from(key).toString('hex')

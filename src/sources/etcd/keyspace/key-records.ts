@@ -18,9 +18,9 @@ import type { Plan, Whereabouts } from '../plan.ts'
 import { blankMessage, decode, digitsOf, encode, encodeRow, endOf, type Keys, positionAfter } from '../records.ts'
 import { likelyPlaces, type Messages } from './messages.ts'
 
-/** The approximate size of a new record, excluding its key. */
+/** The approximate size of the stored state of a new message key, not counting the key itself. */
 const NEW_RECORD_BYTES = 250
-/** The default field values. To save space, a stored key queue omits the fields that equal them. */
+/** The default values for the state of a message key. To save space, fields with these values are not stored. */
 const BLANK = newKeyQueue(NO_KEY, 0)
 
 interface KeyRecord {
@@ -28,15 +28,15 @@ interface KeyRecord {
   queue?: KeyQueue | undefined
   /** The position of the first ready message. */
   first?: readonly number[] | undefined
-  /** An upper bound for the `place` of the key's ready messages. */
+  /** An upper bound for the `place` (the timestamp by which they are sorted) of the key's ready messages. */
   last: number
   /** The number of the key's delayed messages that were never delivered. */
   untried: number
 }
 
 /**
- * The number of a key's ready messages and their last `place`, from which the span of a read is estimated. Stale values
- * are harmless, because they only affect performance.
+ * How many ready messages a key has, and the sort timestamp of the last. From these, a read estimates how wide a range
+ * it needs for the key's first messages. Stale values are harmless, because they only affect performance.
  */
 export interface KeySpread {
   readonly key: string
@@ -48,12 +48,15 @@ export class KeyRecords {
   readonly keys: Keys
   readonly plan: Plan
   readonly messages: Messages
-  /** The approximate size of the records that `finish` will write. */
+  /** The approximate size of the changed key states that `finish` will write. */
   changedBytes = 0
   readonly #records = new Map<string, KeyRecord>()
   readonly #changed = new Set<KeyRecord>()
   readonly #digests = new Map<string, string>()
-  /** The cached read bounds for each key, because a claim asks for a key's rows once per round. */
+  /**
+   * For each message key, the cached bounds for reading its first messages. A claim reads them once per round of the
+   * round-robin.
+   */
   readonly #whereabouts = new Map<string, Whereabouts>()
 
   constructor(keys: Keys, plan: Plan, messages: Messages) {
@@ -71,7 +74,7 @@ export class KeyRecords {
     return record
   }
 
-  /** Returns the record of a key for modification, and marks it to be written by `finish`. */
+  /** Returns the state of a message key so that the caller can modify it, and marks it to be written by `finish`. */
   change(key: string = NO_KEY): KeyRecord {
     const record = this.read(key)
     if (this.#changed.has(record)) return record
@@ -80,7 +83,9 @@ export class KeyRecords {
     return record
   }
 
-  /** Returns the first `count` stored records, plus any that this plan has already loaded. */
+  /**
+   * Returns the states of the first `count` stored message keys, plus any others that the operations have already read.
+   */
   list(count: number): Readonly<KeyRecord>[] {
     const start = this.keys.rows('keys')
     for (const { key, value } of this.plan.range(start, endOf(start), count)) {
@@ -117,8 +122,8 @@ export class KeyRecords {
   }
 
   /**
-   * Returns the rows of a key's first ready messages. It works without the key's record, so that the record and the
-   * rows can be fetched in the same round trip.
+   * Returns the index entries of a key's first ready messages. It does not need the key's stored state, so both can be
+   * fetched in the same round trip.
    */
   firstRows(spread: KeySpread, first: readonly number[], count: number): readonly KeyValue[] {
     const where = this.#whereabouts.getOrInsertComputed(spread.key, () => this.#locate(spread, first, count))
@@ -136,8 +141,9 @@ export class KeyRecords {
         : this.plan.range(this.#rowOf(key, [rank + 1]), endOf(this.#rowOf(key)), count)
     const oldest = oldestAmong((rank, count) => this.messages.recordsOf(rowsAbove(rank, count)), limit)
     if (this.plan.isComplete) return oldest
-    // The plan lacks values and will be run again. Pad the result with placeholders, or a batch would fail at its first
-    // full key, and each key would need its own round trips.
+    // Some values are not cached, so `Store` will fetch them and rerun the operations. Until then, return placeholder
+    // messages to evict. Otherwise a batch enqueue would stop at its first full key, and each key would need its own
+    // round trips.
     const { readyBytes, ready } = this.messages.stored
     const standIn = (index: number): Message =>
       Object.assign(blankMessage(), { id: `@${index}`, size: readyBytes / (ready || 1) })
@@ -154,7 +160,7 @@ export class KeyRecords {
     return this.#digests.getOrInsertComputed(key, () => bookKeyOf(key))
   }
 
-  /** Writes the changed records. */
+  /** Adds the changed key states to the planned transaction. */
   finish(): void {
     for (const record of this.#changed) {
       if (record.queue || record.untried > 0) this.plan.put(this.#nameOf(record.key), encodeRecord(record))
@@ -163,9 +169,11 @@ export class KeyRecords {
   }
 
   /**
-   * Estimates where a key's first rows are, to keep the read short. Once the stored record is loaded, the estimate uses
-   * that and not the modified record. A message that the plan itself enqueues gets a later `place` in every run, so
-   * bounds based on it would request new reads forever.
+   * Estimates where the index entries of a key's first messages are, to keep the range read short.
+   *
+   * Once the key's stored state is cached, the estimate uses that, and ignores the planned changes. A message that
+   * these operations enqueue gets a later timestamp each time that they are rerun. Bounds based on that message would
+   * therefore request a new read every time.
    */
   #locate(spread: KeySpread, first: readonly number[], count: number): Whereabouts {
     const { key } = spread
@@ -183,8 +191,8 @@ export class KeyRecords {
   }
 
   /**
-   * Returns the etcd key of a row in a message key's index. Without a position, it returns the prefix of all those
-   * rows.
+   * Returns the etcd key of an entry in the index of one message key's ready messages. Without a position, it returns
+   * the prefix of that whole index.
    */
   #rowOf(key: string, position: readonly number[] = []): string {
     return `${this.keys.rows('ofKey')}${this.digestOf(key)}/${digitsOf(position)}`

@@ -3,16 +3,19 @@ import type { QueueStore } from '../../lifecycle/queue-store.ts'
 import type { Plan, Whereabouts } from '../plan.ts'
 import { decode, decodeMessage, type EndedPage, encode, endOf, type Head, type Keys } from '../records.ts'
 
-/** The approximate maximum number of outcomes that one transaction deletes. */
+/** The approximate maximum number of records of finished messages that one transaction deletes. */
 const FORGOTTEN_AT_ONCE = 500
 
 /**
- * Enforces the retention of a queue's outcomes on etcd, for `EtcdQueue`. Each transaction stores the ids of the
- * messages that it has finished in one *page*. Old outcomes are deleted a page at a time.
+ * Deletes a queue's *outcomes* (the records of finished messages) on etcd, once they are past their retention.
+ * `EtcdQueue` uses it.
  *
- * Usually they are deleted without being read. That is unsafe if a newer message has reused one of the ids, so
- * `highestReused` records the highest outcome number to which that has happened. Only pages that start at or below that
- * number are checked id by id.
+ * Each transaction stores the ids of the messages that it has finished in one etcd value, a *page*. Old outcomes are
+ * deleted a page at a time, usually without being read.
+ *
+ * That would be unsafe if a newer message has reused one of the ids, because it is stored under the same etcd key. So
+ * `highestReused` records the highest sequence number of an outcome whose id was reused. Pages that start at or below
+ * that number are checked id by id.
  */
 export class Outcomes {
   readonly keys: Keys
@@ -22,7 +25,7 @@ export class Outcomes {
   #pagesEndAfter: number
   #highestReused: number
   readonly #storedPagesEndAfter: number
-  /** The messages that this plan has finished, which go into its page. */
+  /** The messages that the planned transaction finishes. Their ids are stored together, in one etcd value. */
   readonly #ended: Message[] = []
   #deleted = 0
 
@@ -36,7 +39,7 @@ export class Outcomes {
     this.#storedPagesEndAfter = this.#pagesEndAfter
   }
 
-  /** The fields that are stored in the queue's head. */
+  /** The fields that are stored with the queue's counters, in its head key. */
   get state(): Pick<Head, 'forgetAt' | 'pagesEndAfter' | 'highestReused'> {
     const forgetAt = this.#forgetAt === NEVER ? null : this.#forgetAt
     return { forgetAt, pagesEndAfter: this.#pagesEndAfter, highestReused: this.#highestReused }
@@ -51,7 +54,10 @@ export class Outcomes {
     this.#ended.push(outcome)
   }
 
-  /** Records that a new message has reused the id of this outcome. The id remains listed in its page. */
+  /**
+   * Records that a new message has reused the id of this finished message. The id stays in the list of ids to delete
+   * later, so that deletion must now check each id first.
+   */
   onReuse({ ending }: Message): void {
     this.#highestReused = Math.max(this.#highestReused, ending?.number ?? 0)
   }
@@ -61,7 +67,10 @@ export class Outcomes {
     this.#forgetAt = Math.min(this.#forgetAt, this.queue.now + ms)
   }
 
-  /** Writes the page for this plan. If the next plan will have to delete pages, it also prefetches them. */
+  /**
+   * Writes the *page* for the planned transaction: the list of the messages that it finishes. If the next transaction
+   * will have to delete old pages, this one also prefetches them.
+   */
   putPage(): void {
     const first = this.#ended[0]?.ending?.number
     if (first === undefined) return
@@ -75,14 +84,14 @@ export class Outcomes {
   }
 
   /**
-   * Deletes the oldest pages that are past their retention. Does nothing before `forgetAt`, unless the queue is well
-   * over `maxOutcomes`.
+   * Deletes the oldest records of finished messages that are past their retention. Does nothing before the time
+   * `forgetAt`, unless the queue is well over `maxOutcomes`.
    */
   forget(): void {
     const { now, counters, settings } = this.queue
     const { outcomesMs, maxOutcomes } = settings.retention
-    // Exclude the outcomes of this plan, to match the condition under which the previous transaction prefetched the
-    // pages.
+    // Do not count the messages that this transaction finishes. The previous transaction decided without them whether
+    // to prefetch the old records, so this way both reach the same decision.
     const areTooMany = this.#forgetAt !== NEVER && this.#areTooMany(counters.ends - this.#ended.length)
     if (this.#forgetAt > now && !areTooMany) return
     while (this.#deleted < FORGOTTEN_AT_ONCE && !this.queue.isFull) {
@@ -93,15 +102,15 @@ export class Outcomes {
     }
   }
 
-  /** Schedules the next check for the time when the oldest page passes its retention. */
+  /** Schedules the next retention check for the time when the oldest finished messages pass their retention. */
   #waitFor(oldest: EndedPage | undefined): void {
     const { now, settings } = this.queue
     const { outcomesMs } = settings.retention
-    // Wait at least a twentieth of the retention, so that several pages expire together. Otherwise nearly every
-    // transaction would need an extra read.
+    // Wait at least a twentieth of the retention, so that each check deletes the records of several transactions
+    // together. Otherwise nearly every transaction would need an extra read.
     this.#forgetAt = oldest ? Math.max(oldest.at + outcomesMs, now + outcomesMs / 20) : NEVER
-    // Skip the numbers before the oldest page. Replies to requests use up numbers but have no page, and would keep
-    // `#areTooMany` true.
+    // Skip the sequence numbers before the oldest stored page of finished messages. Replies to `request()` use up
+    // numbers, but are in no page. They would otherwise keep `#areTooMany` true.
     if (oldest) this.#pagesEndAfter = oldest.last - 1
   }
 
@@ -121,7 +130,10 @@ export class Outcomes {
     return { from: keyOf(number + 1), likelyEnds: [keyOf(number + 2 * FORGOTTEN_AT_ONCE)] }
   }
 
-  /** Deletes a page and its outcomes. The outcomes are only read first if one of their ids may have been reused. */
+  /**
+   * Deletes a *page* (the list of messages that one transaction has finished) and the records of those messages. The
+   * records are only read first if one of their ids may have been reused.
+   */
   #deletePage({ first, last, ids }: EndedPage): void {
     for (const id of ids) {
       const key = this.keys.message(id)
@@ -133,10 +145,11 @@ export class Outcomes {
   }
 
   /**
-   * Whether `key` holds an outcome that belongs to this page or an earlier one.
+   * Whether the etcd key `key` holds a finished message whose sequence number is at most `last`.
    *
-   * A later outcome under the same id must stay until its own page is deleted. If it were deleted early, the next
-   * message with that id would not raise `highestReused`, and the later page would then delete that message unread.
+   * If the id was reused and has finished again, that later record must stay until its own page is deleted. Suppose
+   * that it were deleted now. A third message could then take the id without `highestReused` being raised, and deleting
+   * the later page would delete that live message.
    */
   #holdsOutcomeUpTo(key: string, last: number): boolean {
     const stored = this.plan.get(key)

@@ -11,8 +11,8 @@ import type { ClaimRow, Keys } from '../records.ts'
 
 const SHORT_BYTES = 256
 /**
- * Once a record has reached this size, no more progress is stored inline, because the record needs its space for
- * claims.
+ * Once a process's stored list of claims has reached this size, no more progress values are stored inside it, because
+ * the list needs its space for claims.
  */
 const CROWDED_RECORD_BYTES = 64_000
 /**
@@ -20,7 +20,10 @@ const CROWDED_RECORD_BYTES = 64_000
  * are sent again with the next renewal.
  */
 const BYTES_PER_TXN = 256_000
-/** No progress is added to a plan beyond this size, to leave space for the head and the record of claims. */
+/**
+ * No progress is added to a transaction beyond this size, to leave space for the queue's counters and the process's
+ * list of claims.
+ */
 const MAX_PLAN_BYTES = 1_000_000
 
 type Fields = Pick<ClaimRow, 'progress' | 'progressDigest'>
@@ -43,8 +46,8 @@ export class Progress {
   }
 
   /**
-   * Stores a new progress value for a claim, and returns the progress fields for its row. `row` still has the previous
-   * fields, which are returned if nothing changes.
+   * Stores a new progress value for a claim, and returns the progress fields to store with that claim. `row` is the
+   * claim with its previous fields, which are returned if nothing changes.
    */
   put(row: ClaimRow, value: Uint8Array | undefined, recordBytes: number): Fields {
     const fields = (value && this.#replace(row, Buffer.from(value), recordBytes)) ?? row
@@ -60,7 +63,10 @@ export class Progress {
     for (const id of this.#unused) this.plan.delete(this.keys.progress(id))
   }
 
-  /** Stores `value` inline or under its own key. Returns `undefined` if the previous progress is kept instead. */
+  /**
+   * Stores `value` inside the claim, or under its own etcd key. Returns `undefined` if it stores nothing, so that the
+   * claim keeps its previous progress.
+   */
   #replace({ id, lease, progressDigest: before }: ClaimRow, value: Buffer, recordBytes: number): Fields | undefined {
     const { plan } = this
     if (value.length <= SHORT_BYTES && recordBytes < CROWDED_RECORD_BYTES) return { progress: value.toString('base64') }

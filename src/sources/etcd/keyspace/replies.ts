@@ -7,8 +7,8 @@ import { decode, encode, endOf, type Head, type Keys } from '../records.ts'
 const FORGOTTEN_AT_ONCE = 20
 
 /**
- * Tracks the replies to requests that their requesters have not read yet, so that `EtcdQueue` can delete them after
- * their timeout. Each reply has a row in a list that is sorted by that time.
+ * Tracks the replies to `request()` calls that their requesters have not read yet, so that `EtcdQueue` can delete them
+ * after the request's timeout. Each reply has an entry in an index that is sorted by that time.
  */
 export class Replies {
   readonly keys: Keys
@@ -23,7 +23,7 @@ export class Replies {
     this.#forgetAt = head?.replies?.forgetAt ?? NEVER
   }
 
-  /** The field that is stored in the queue's head. */
+  /** The field that is stored with the queue's counters, in its head key. */
   get state(): Pick<Head, 'replies'> {
     return this.#count === 0 ? {} : { replies: { count: this.#count, forgetAt: this.#forgetAt } }
   }

@@ -17,8 +17,8 @@ import { type Clocks, type LimitRecord, MAX_SKEW_MS } from './clocks.ts'
 
 const MAX_REMEMBERED = 1_000
 /**
- * The maximum number of compare-and-swap tries. The first fails whenever another process has written since our last
- * request. Only later failures indicate a real race.
+ * The maximum number of compare-and-swap tries. The first try uses a cached value, so it fails whenever another process
+ * has written since our last request. Only later failures indicate a real race.
  */
 const MAX_TRIES = 10
 const MAX_PAUSE_MS = 100
@@ -83,8 +83,8 @@ export class EtcdBookings {
         if (!isLeaseGone(error)) throw error
       })
       if (replies) return replies
-      // A random pause separates the competing processes. It also makes the cached record stale, so pause only after
-      // every second try.
+      // A random pause separates the competing processes. But during a pause, the value that the failed try has just
+      // read goes stale. So pause only after every second try.
       const pauseMs = Math.min(tries * (this.clock.now() - sentAt), MAX_PAUSE_MS)
       if (tries % 2 === 0) await sleep(this.clock, pauseMs * this.clock.random())
     }
@@ -92,8 +92,8 @@ export class EtcdBookings {
   }
 
   /**
-   * Answers read-only requests. Nothing is granted, so no margin for clock skew is added. That margin would make an
-   * elapsed cooldown appear to be still active.
+   * Answers requests that only read the limit's state. They grant nothing, so no safety margin for clock differences is
+   * added. That margin would make an elapsed cooldown appear to be still active.
    */
   async #read(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[]> {
     const { found } = await this.client().txn([], [{ get: key }], [])

@@ -29,7 +29,10 @@ export const MAX_SKEW_MS = 10_000
 /** An upper bound for how much slower another clock may run than ours, as a fraction. */
 const MAX_DRIFT = 0.001
 const MAX_CLOCKS = 1_000
-/** The name under which the record stores the fastest clock, which is used for turns. */
+/**
+ * The name under which the state stores the clock that is furthest ahead. The evenly spaced start times of the calls
+ * use that clock.
+ */
 const FASTEST = ''
 
 /** One key of a shared limit, as etcd stores it. */
@@ -37,7 +40,9 @@ export interface LimitRecord extends Pick<Bookings, 'limit' | 'perMs' | 'dueAt' 
   readonly expiresAt: number
   readonly cooldown?: Ending | undefined
   readonly permits: readonly (Permit & Ending)[]
-  /** For each clock in the record, a time that it had reached when the record was written. */
+  /**
+   * For each process's clock that this state refers to, a time that the clock had reached when the state was written.
+   */
   readonly clocks: Readonly<Record<string, number>>
 }
 
@@ -47,7 +52,10 @@ interface Ending {
   readonly by: string
 }
 
-/** A record converted to this process's clock, and a function that converts the updated state back for storage. */
+/**
+ * A rate limit's stored state, converted to this process's clock, and a function that converts the updated state back
+ * for storage.
+ */
 export interface Converted {
   readonly state: Bookings | undefined
   toRecord(booked: Booked): LimitRecord
@@ -61,8 +69,8 @@ export class Clocks {
   /** Converts a stored record to this process's clock, assuming that no other clock is more than `skewMs` behind. */
   convert(record: LimitRecord | undefined, now: number, skewMs: number): Converted {
     this.#learn(record?.clocks ?? {}, now)
-    // Give our clock a new name after each jump, because other processes' bounds only hold for a clock that never goes
-    // back.
+    // Give our clock a new name after each jump. Other processes remember how far ahead each named clock is at least,
+    // and that only stays true if the clock never goes back.
     const own = `${this.#id}${jumpedMs() || ''}`
     const aheadMs = (by: string): number =>
       by === own ? 0 : Math.max(this.#boundOf(by, now), by === FASTEST ? 0 : -skewMs)
@@ -77,8 +85,8 @@ export class Clocks {
       coolsUntil: record.cooldown ? ours(record.cooldown) : 0,
       permits: record.permits.map((permit) => ({ id: permit.id, cost: permit.cost, until: ours(permit) })),
     }
-    // Store an unchanged permit in its original clock. If it were converted back, every writer would add another margin
-    // for skew.
+    // Store an unchanged permit (a reservation of capacity) with its original timestamp and clock. Each conversion adds
+    // a safety margin, so converting it back would lengthen the permit with every write.
     const unchanged = new Map(state?.permits.map((permit, index) => [textOf(permit), record?.permits[index]]))
     const toRecord = ({ state: next, expiresAt }: Booked): LimitRecord => {
       const permits = next.permits.map((permit) => unchanged.get(textOf(permit)) ?? { by: own, ...permit })

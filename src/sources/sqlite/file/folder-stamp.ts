@@ -10,8 +10,8 @@ import { type Stats, statSync } from 'node:fs'
 import { performance } from 'node:perf_hooks'
 
 /**
- * The shortcut applies for at most this long after a full check of the files. The full check also reads the size of the
- * log.
+ * The folder's timestamp replaces a check of the individual files for at most this long. That full check must still run
+ * often, because it also reads the size of the write-ahead log.
  */
 const MAX_TRUST_MS = 2
 /**
@@ -31,8 +31,8 @@ export class FolderStamp {
   }
 
   /**
-   * Returns `true` if the folder's files are certainly the same as when this method last returned `false`. After
-   * `false`, the caller must check the files themselves.
+   * Returns `true` if no file in the folder can have been deleted or replaced since this method last returned `false`.
+   * After `false`, the caller must check the files themselves.
    */
   isUnchanged(): boolean {
     const now = performance.now()
@@ -43,7 +43,8 @@ export class FolderStamp {
 
   #hasSameStamp(): boolean {
     const stamp = statSync(this.folder, { throwIfNoEntry: false })
-    // Do not trust a timestamp in whole seconds, because that file system's tick is longer than `TICK_MS`.
+    // A timestamp in whole seconds suggests a file system whose clock ticks more slowly than `TICK_MS`. Two changes
+    // could then get the same timestamp, so do not trust it.
     if (!stamp || stamp.ctimeMs % 1000 === 0) return false
     if (stamp.ctimeMs === this.#stamp?.ctimeMs && stamp.ino === this.#stamp.ino)
       return this.#checkedAt - this.#firstSeenAt > TICK_MS

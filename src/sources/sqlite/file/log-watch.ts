@@ -9,8 +9,8 @@ import { type FSWatcher, watch } from 'node:fs'
 import { clearTimeout, setTimeout } from 'node:timers'
 
 /**
- * A commit becomes visible only after its sync, some time after the write event. So the check is repeated with pauses
- * that double up to this value.
+ * A commit becomes visible only after it is synced to disk, some time after `fs.watch` reports the write. So the check
+ * for new commits is repeated, with pauses that double up to this value.
  */
 const MAX_PAUSE_MS = 8
 /**

@@ -21,7 +21,10 @@ export interface QueueRow extends Counters {
   nextDueAt: number
   /** The `QueueGate` (the state of the rate limit and cooldown) as JSON. `null` while it is in its initial state. */
   gate: string | null
-  /** The `CountedRange` of the history as JSON. Null unless the queue has had `history.maxBytes`. */
+  /**
+   * The measured size of the queue's history, as the JSON of a `CountedRange`. Null unless the queue has had
+   * `history.maxBytes`.
+   */
   counted: string | null
   /** How many keys have limits of their own. */
   keyLimits: number

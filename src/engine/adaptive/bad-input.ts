@@ -9,8 +9,8 @@
 import { Outliers } from './outliers.ts'
 
 /**
- * How many failed retries in a row indicate bad input. That is the default retries of two messages. With fewer, one
- * burst of rejections could look like bad input.
+ * How many failed retries in a row indicate bad input. With a lower number, one burst of rejections could look like bad
+ * input.
  */
 const HOPELESS_RETRIES = 8
 

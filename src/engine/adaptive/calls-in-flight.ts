@@ -9,17 +9,24 @@
 import type { Call } from './tuner.ts'
 
 /**
- * A call is overdue after this many times the duration of a typical slow call (`Sample.longMs`). A smaller factor would
- * add load to a service that has only slowed down.
+ * A call counts as hanging ("overdue") after this many times the duration of a typical slow call (`Sample.longMs`).
+ * Each overdue call lets an extra call start, so a smaller factor would add load to a service that has only slowed
+ * down.
  */
 const PATIENCE = 8
-/** The time after which a call is overdue, until a first call has succeeded. */
+/**
+ * The time after which a call counts as hanging ("overdue") while no call has succeeded yet, so that the usual duration
+ * is unknown.
+ */
 const FIRST_PATIENCE_MS = 10_000
-/** The minimum time before a call is overdue, so that a garbage collection pause does not make calls overdue. */
+/**
+ * The minimum time before a call counts as hanging ("overdue"), so that a garbage collection pause is not mistaken for
+ * a hang.
+ */
 const MIN_PATIENCE_MS = 100
 
 export class CallsInFlight {
-  /** The running calls that are not overdue, oldest first. */
+  /** The running calls that do not count as hanging ("overdue") yet, oldest first. */
   readonly #timely = new Set<Call>()
   readonly #odd = new Set<Call>()
   #overdue = 0
@@ -32,13 +39,14 @@ export class CallsInFlight {
   }
 
   /**
-   * How many of the calls that are not overdue belong to a key that is much slower or fails much more than the others.
+   * How many running calls belong to a message key that is much slower, or fails much more often, than the other keys.
+   * Calls that count as hanging ("overdue") are left out.
    */
   get odd(): number {
     return this.#odd.size
   }
 
-  /** When the oldest call began that is not overdue. */
+  /** The start time of the oldest running call that does not count as hanging ("overdue") yet. */
   get oldestAt(): number {
     return this.#timely.values().next().value?.beganAt ?? Number.POSITIVE_INFINITY
   }
@@ -47,7 +55,10 @@ export class CallsInFlight {
     return this.oldestAt + this.#patienceMs
   }
 
-  /** Returns the concurrency that the step needs so that `wanted` calls can run besides the overdue ones. */
+  /**
+   * Returns the concurrency that the step needs so that `wanted` calls can run in addition to the calls that count as
+   * hanging ("overdue").
+   */
   lanesFor(wanted: number): number {
     return this.#isStalled ? Math.max(wanted, this.#overdue + 1) : wanted + this.#overdue
   }

@@ -11,13 +11,20 @@
 
 /** The usual failure rate is averaged over this many calls. A longer window would adapt more slowly. */
 const MEMORY = 200
-/** The budget covers about this many failures in a row, which may be chance. More would let an overload last longer. */
+/**
+ * The maximum budget of tolerated failures. About this many failures in a row can occur by chance, and so do not count
+ * as overload. A larger budget would let a real overload last longer.
+ */
 const BURST = 8
 /**
- * A new step assumes that one in this many calls fails, because a few successes do not prove that failures are unusual.
+ * At the start, the budget assumes that one in this many calls fails, because a few successes do not prove that
+ * failures are unusual.
  */
 const ASSUMED_CALLS = 20
-/** The minimum cost of a failure, even if all calls fail. Otherwise an outage would never lower the concurrency. */
+/**
+ * The minimum amount that one failure takes from the budget of tolerated failures. Without it, failures would become
+ * free when all calls fail, and an outage would never lower the concurrency.
+ */
 const MIN_PRICE = 0.1
 
 export class FailureBudget {
@@ -25,7 +32,10 @@ export class FailureBudget {
   #usualShare = 0
   #left = 3
 
-  /** Updates the usual failure rate with a call whose outcome did not depend on the load, such as a call in a dip. */
+  /**
+   * Updates the usual failure rate with a call whose outcome did not depend on the load, such as a call made while the
+   * concurrency was deliberately lowered.
+   */
   onUsualCall(hasFailed: boolean): void {
     this.#usualCalls += 1
     this.#usualShare += (Number(hasFailed) - this.#usualShare) / Math.min(this.#usualCalls, MEMORY)
@@ -45,7 +55,8 @@ export class FailureBudget {
   }
 
   /**
-   * The cost of one failure. It is chosen so that the budget stays level while failures have twice their usual odds.
+   * How much one failure takes from the budget of tolerated failures. It is chosen so that successes and failures
+   * balance out when the ratio of failures to successes is twice its usual value.
    */
   get #price(): number {
     return Math.max(MIN_PRICE, (1 - this.#usualShare) / (1 + this.#usualShare))

@@ -7,20 +7,24 @@
  */
 import { Sample } from './sample.ts'
 
-/** An outlier fails this many times as often as the others, or takes this many times as long. A smaller factor would occur by chance. */
+/**
+ * A group of calls is an outlier if it fails this many times as often as the other groups, or takes this many times as
+ * long. A smaller factor would occur by chance.
+ */
 const FACTOR = 3
 /**
- * All counts are halved when they reach this many calls. With fewer, a hanging tenant would be forgotten between two of
- * its timeouts.
+ * All statistics are halved whenever their total reaches this many calls, so that old calls fade. With a lower number,
+ * a tenant whose calls hang would be forgotten between two of its timeouts.
  */
 const MEMORY = 1_000
 /**
- * A group is forgotten when its decayed call count falls below this. That bounds the memory if each message has its own
- * key.
+ * A group of calls (such as one key's) is forgotten when its call count, which is halved periodically, falls below this
+ * value. That bounds the memory if each message has its own key.
  */
 const MIN_WEIGHT = 0.2
 /**
- * How many recent calls are used to detect that a group has just become slow. Its overall average would need hundreds.
+ * How many recent calls are used to detect that a group of calls (such as one key's) has just become slow. The group's
+ * overall average would show that only after hundreds of calls.
  */
 const LATEST_CALLS = 8
 
@@ -53,8 +57,9 @@ export class Outliers<Group> {
   }
 
   /**
-   * Whether a group fails much more often than the others. A single failure is enough only if no other group fails.
-   * Otherwise, with one key per message, every failure would be dismissed as an outlier.
+   * Whether a group of calls (such as one key's) fails much more often than the other groups. A single failure is
+   * enough only if no other group fails. Otherwise, with one key per message, every failure would be dismissed as an
+   * outlier.
    */
   #failsOften(own: Sample): boolean {
     const otherFailures = this.#all.failed - own.failed
@@ -65,16 +70,17 @@ export class Outliers<Group> {
   #isSlow(own: History): boolean {
     const all = this.#all
     const usualMs = (all.ms - own.ms) / (all.succeeded - own.succeeded)
-    // Require a larger factor for a single call, which is often slow by chance.
+    // If the group has only one successful call, require a larger factor, because a single call is often slow by
+    // chance.
     if (own.succeeded <= 1) return own.meanMs > FACTOR ** 2 * usualMs
-    // Also compare with the recent calls of all groups, because an overload slows them all. That average is halved,
-    // because it includes this group's calls.
+    // The group is also slow if its recent calls are. Compare those with the recent calls of all groups too, because an
+    // overload slows every group down. That overall average is halved, because this group's own slow calls inflate it.
     return own.meanMs > FACTOR * usualMs || own.latest.meanMs > FACTOR * Math.max(usualMs, all.latest.meanMs / 2)
   }
 
   /**
-   * Whether a group has most of the successful calls. The concurrency should fit such a group, so it is never an
-   * outlier.
+   * Whether a group of calls (such as one key's) has most of the successful calls. The concurrency should fit such a
+   * group, so it is never an outlier.
    */
   #doesMostWork(own: Sample): boolean {
     return own === this.#lastToSucceed && own.succeeded > (FACTOR / (FACTOR + 1)) * this.#all.succeeded

@@ -16,8 +16,8 @@ export interface Passage<R> {
 const ignore = () => {}
 
 /**
- * Calls the middleware function `hook`, and settles when it does. Its first call of `next` runs `inner`, which must not
- * throw synchronously.
+ * Calls the middleware function `hook`, and resolves or rejects when `hook` does. The hook's first call of `next` runs
+ * `inner`, which must not throw synchronously.
  *
  * A second call of `next` rejects with a `MiddlewareError`, whose message ends with `repeatAdvice`. If the first call
  * failed, that failure is its `cause`. Calling `next` after `hook` has finished rejects too. That error also goes to

@@ -10,8 +10,8 @@
 import type { Observer } from 'rxjs'
 
 /**
- * Marks error instances rather than classes, because user code downstream can throw the same classes, and those errors
- * must be reported.
+ * The errors that `asOrdinaryEnd` has flagged as expected. This holds instances rather than classes, because user code
+ * downstream can throw errors of the same classes, and those must be reported.
  */
 const ordinaryEnds = new WeakSet<object>()
 

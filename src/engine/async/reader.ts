@@ -10,18 +10,21 @@ export const DONE: Result<never> = { done: true, value: undefined }
 /** Reads a flow once, from its start to its end. */
 export interface Reader<T> {
   next(): Promise<Result<T>>
-  /** Stops reading the flow. Resolves once the consumers behind it no longer hold any message. */
+  /** Stops reading the flow. Resolves once the flow's sources no longer hold any message. */
   return(): Promise<unknown>
-  /** Whether the upstream source has the `credit` option. */
+  /** Whether the upstream source has the `credit` option, which limits how many unsettled messages it hands out. */
   readonly hasCredit?: boolean | undefined
-  /** The `credit` option of the upstream source. `undefined` if several sources are merged. */
+  /**
+   * The `credit` option of the upstream source: the most unsettled messages that it hands out. `undefined` if several
+   * sources are merged.
+   */
   readonly credit?: number | undefined
   /**
-   * Registers a `StandingOrder`. Returns `false` if this reader needs a pending `next()` for each requested value
-   * instead.
+   * Registers an object that tells this reader how many values are wanted, in place of one pending `next()` call for
+   * each value. Returns `false` if this reader does not support that.
    */
   takeStandingOrder?(order: StandingOrder): boolean
-  /** Pushes every value to an observer that cannot request values. Resolves at the end. */
+  /** Pushes every value to `observer`, without backpressure. Resolves when the flow has ended. */
   each?(observer: (value: T) => void): Promise<void>
 }
 

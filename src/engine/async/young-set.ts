@@ -1,4 +1,7 @@
-/** The inner `Set` is recreated after this many additions, or after as many as it has members if that is more. */
+/**
+ * The inner `Set` is recreated after this many additions. A `Set` with more members than this is recreated only after
+ * as many additions as it has members.
+ */
 const MIN_ADDITIONS = 1_000
 
 /**

@@ -49,8 +49,8 @@ export class AckWatch {
   }
 
   /**
-   * Like `check`, but reads through `transaction`. Used when the caller retries its transaction, and may be holding the
-   * pool's last connection.
+   * Like `check`, but queries through the user's `transaction` instead of the connection pool. It is used when the user
+   * calls `ackWithin()` again, because that transaction may be holding the pool's last connection.
    */
   async checkVia(transaction: SqlTransaction): Promise<void> {
     this.enter(await this.read(transaction))
@@ -79,7 +79,8 @@ export class AckWatch {
   }
 
   /**
-   * Calls `settle` if the transaction has ended. While the transaction is open, returns `'already-settled'` instead.
+   * Calls `settle` (an ack, requeue or similar) only if the user's transaction has already committed or rolled back.
+   * While the transaction is open, its own ack may still take effect, so this returns `'already-settled'` instead.
    */
   async settleIfEnded(settle: () => Promise<Settlement>): Promise<Settlement> {
     await this.check()

@@ -31,7 +31,7 @@ export function ackWith(held: HeldClaim, result: unknown, mark?: Mark): Promise<
   return typeof ack === 'function' ? held.settleAfter(() => outlastCodecOutage(held, ack)) : held.settle(ack)
 }
 
-/** Acks with a result. If the result cannot be stored, acks anyway, and records the reason in the message's outcome. */
+/** Acks with a result. If the result cannot be stored, acks anyway, and stores the error in place of the result. */
 export async function ackWithResult(
   held: HeldClaim,
   value: unknown,
@@ -57,7 +57,10 @@ export function ackWithoutResult(
   return held.settle({ kind: 'ack', result: encodeResultError(error) })
 }
 
-/** Whether someone is waiting for the handler's result: the message is a request, or a step of a workflow. */
+/**
+ * Whether someone is waiting for the handler's result: the message comes from `queue.request()`, or a step of a
+ * workflow.
+ */
 export function isAwaited({ claim }: HeldClaim): boolean {
   return isRequest(claim.id) || wantsReport(claim)
 }
@@ -88,8 +91,8 @@ export function ackCommand(
 }
 
 /**
- * Calls `prepare`, and retries it while a codec is unavailable. Releasing the message instead would repeat the
- * handler's work.
+ * Calls `prepare`, which encodes data with a codec, and retries it while that codec is temporarily unavailable.
+ * Returning the message to its queue instead would repeat the handler's work.
  */
 export async function outlastCodecOutage(held: HeldClaim, prepare: () => Promise<Command>): Promise<Command> {
   while (held.isHeld) {

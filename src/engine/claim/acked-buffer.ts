@@ -32,8 +32,9 @@ export class AckedBuffer {
   }
 
   /**
-   * Returns whether the operator is about to emit a message. If so, calls the owner's `onChange` when that wait is
-   * over. With `mayTakeLong`, an operator that may emit at some later time, such as `bufferCount`, counts too.
+   * Returns whether the RxJS operator is about to emit one of the acked messages that it holds. If so,
+   * `owner.onChange()` is called when that wait is over. With `mayTakeLong`, an operator that may emit only much later,
+   * such as `bufferCount`, counts too.
    */
   awaitMove(mayTakeLong: boolean): boolean {
     const { nextMove, isSilent, end } = this.all.box
@@ -55,7 +56,7 @@ export class AckedBuffer {
     if (this.size > 0 && --this.size === 0) this.clear()
   }
 
-  /** Counts the messages as dropped, if the operator still holds some. */
+  /** Reports the acked messages that the RxJS operator still holds as lost, and resets the count. */
   drop(): void {
     this.isDropped = this.#isKnown && !this.all.isEmpty
     if (this.isDropped) this.owner.onDropped(this.size * this.weight, () => this.all.box.section.exit.closed)

@@ -29,8 +29,9 @@ export class Cursor {
     advanceResetsAttempts: boolean,
   ) {
     this.#advancedAtClaim = advancedIn(atClaim)
-    // A first delivery that already has progress is a requeued dead letter. Flag that, and count it as a change so that
-    // the flag is stored even if this delivery ends before it reaches a split.
+    // If a message already has finished parts (such as imported rows) at its first delivery, it must be a dead letter
+    // that was requeued. Flag those entries. Below, count that as a change, so that the flag is stored even if this
+    // delivery makes no progress.
     this.#splitsAtClaim = splitsIn(atClaim).map((entry) =>
       deliveryCount === 1 ? { ...entry, isRequeued: true } : entry,
     )
@@ -44,8 +45,8 @@ export class Cursor {
   }
 
   /**
-   * Whether `advance()` has changed the value since the claim. A change counts if a renewal has sent it, or if it is
-   * still current.
+   * Whether `delivery.advance()` has stored a different value since the message was claimed. If the handler has since
+   * gone back to the old value, the change still counts if a lease renewal has already sent it to the store.
    */
   get hasAdvanced(): boolean {
     const [now, before] = [this.#advanced, this.#advancedAtClaim]
@@ -60,7 +61,10 @@ export class Cursor {
     return this.#advanceResetsAttempts && (this.hasAdvanced || this.hasSplitAdvanced)
   }
 
-  /** The encoded cursor to send to the store. `undefined` if it has not changed since the claim. */
+  /**
+   * The encoded cursor (the message's resumable progress) to send to the store. `undefined` if it has not changed since
+   * the claim.
+   */
   get toSend(): NewCursor | undefined {
     const written = this.#written
     if (written === (this.#encoded?.written ?? 0)) return this.#encoded
@@ -71,12 +75,18 @@ export class Cursor {
     return this.#encoded
   }
 
-  /** The resumable splits that the message has entered in this delivery. */
+  /**
+   * The record of finished parts for each resumable operator, such as `flatMapPayload` with `resumable`, that the
+   * message has entered in this delivery.
+   */
   get splits(): readonly FinishedParts[] {
     return this.#splits
   }
 
-  /** The split progress from earlier deliveries that no split has resumed in this delivery. */
+  /**
+   * The records of finished parts (such as imported rows) that earlier deliveries have stored, and that no operator has
+   * picked up in this delivery.
+   */
   get unresumed(): StoredSplit[] {
     return this.#splitsAtClaim.filter((entry) => !this.#isResumed(entry))
   }
@@ -85,7 +95,10 @@ export class Cursor {
     this.#splits.push(split)
   }
 
-  /** Records a change: a new value of `advance()`, or progress of a split if `advanced` is `undefined`. */
+  /**
+   * Records that the progress has changed, and must be stored again. `advanced` is the new value of
+   * `delivery.advance()`. It is `undefined` if a part of a split message has finished instead.
+   */
   onChange(advanced: Uint8Array | undefined): void {
     this.#advanced = advanced ?? this.#advanced
     this.#written += 1

@@ -13,8 +13,9 @@ import { eventOf, type Warnings } from '../observe/warnings.ts'
 const sums = new WeakMap<Warnings, { count: number; readonly warned: Promise<void> }>()
 
 /**
- * Adds `count` to the queue's pending warning, and resolves once that is sent. If `isLast()` says that the pipeline has
- * ended, the warning bypasses the throttle, because the process may be about to exit.
+ * Adds `count` lost messages to the queue's pending warning, and resolves once that warning is emitted. If `isLast()`
+ * says that the pipeline has ended, the warning bypasses the limit of one warning a minute, because the process may be
+ * about to exit.
  */
 export function warnOfDropped(reporter: Reporter, count: number, isLast: () => boolean): Promise<void> {
   const { warnings } = reporter

@@ -20,14 +20,17 @@ export function endSignalOf(claim: HeldClaim): AbortSignal {
   return controller.signal
 }
 
-/** Creates the error that says that a settlement could not be prepared, because its claim is already over. */
+/**
+ * Creates the error for an ack or a forward that was abandoned while it was being prepared, because the message is no
+ * longer claimed.
+ */
 export function endedWithClaim(): CancelledError {
   return new CancelledError('idle', { cause: CLAIM_IS_OVER })
 }
 
 /**
- * Whether an error only means that the claim is over. That is not a failure, because the settlement would have been
- * stale anyway.
+ * Whether an error only means that the message is no longer claimed. That is not a failure, because the store would
+ * have rejected the abandoned ack or forward anyway.
  */
 export function isEndedWithClaim(error: unknown): boolean {
   return error instanceof CancelledError && error.cause === CLAIM_IS_OVER

@@ -38,8 +38,8 @@ export function timeInStore({ claim, queue, sentAt }: StoreClaim, at = queue.clo
 }
 
 /**
- * Returns the retry mark from the message's earlier failures. `undefined` if there is none, or the cursor has advanced
- * since.
+ * Returns the retry mark: the record of when this message began to fail in earlier deliveries. Returns `undefined` if
+ * there is none, or if the job has saved progress since, which restarts `forMs`.
  */
 export function markOf(root: StoreClaim): RetryMark | undefined {
   const { claim, lease, workload } = root
@@ -54,18 +54,22 @@ export function failingSince(root: StoreClaim, at = timeInStore(root)): number {
   return markOf(root)?.since ?? Math.min(at, timeInStore(root, root.lease.failedAt))
 }
 
-/** Adds the retry mark to a requeue or a release. */
+/** Adds the retry mark, which records when the message began to fail, to a requeue or release command. */
 export function withMark(root: StoreClaim, command: Command & { readonly kind: 'requeue' | 'release' }): Command {
   const retryMark = newMarkOf(root, command)
   if (!root.queue.backend.features.retryMarks) remember(root, command, retryMark)
   if (!retryMark) return command
-  // `keepsAge` keeps the retry from waiting behind a backlog until `forMs` runs out. It is off in an outage, where a
-  // few hanging messages would then take all concurrency slots of their key.
+  // With `keepsAge`, the retry does not go to the back of the queue, where a backlog could use up its `forMs`. That is
+  // turned off during an outage, because a few messages whose calls hang would then keep taking all concurrency slots
+  // of their key.
   const keepsAge = command.kind === 'requeue' && !command.isOutage && root.limits.forMs < NONE
   return keepsAge ? { ...command, retryMark, keepsAge } : { ...command, retryMark }
 }
 
-/** Keeps the retry mark in the worker's memory, for a backend that cannot store it, such as a broker. */
+/**
+ * Keeps the retry mark, which records when the message began to fail, in the worker's memory, for a backend that cannot
+ * store it, such as a broker.
+ */
 function remember(root: StoreClaim, command: Command, mark: RetryMark | undefined): void {
   const { retryMarks } = root.workload
   if (mark) retryMarks.set(nameOf(root), mark)
@@ -73,8 +77,8 @@ function remember(root: StoreClaim, command: Command, mark: RetryMark | undefine
 }
 
 /**
- * Builds the retry mark to store. `undefined` unless the claim ends by a failure, an outage or a `RetryAfter`, and a
- * limit needs the mark.
+ * Builds the retry mark, which records when the message began to fail. Returns `undefined` if the message is not
+ * returning because of a failure, an outage or a `RetryAfter`, or if no limit such as `forMs` needs the record.
  */
 function newMarkOf(root: StoreClaim, command: Command): RetryMark | undefined {
   const { claim, limits, holdsUp } = root
@@ -82,7 +86,8 @@ function newMarkOf(root: StoreClaim, command: Command): RetryMark | undefined {
   const mayExpire = after === 'refusal' && claim.ttlLeftMs !== undefined
   if (!after || (limits === NO_LIMITS && !holdsUp && !mayExpire && !claim.retryMark)) return undefined
   const error = after === 'failure' ? undefined : root.lastError
-  // The message has only waited behind another one's `RetryAfter`, which must not start its `forMs`.
+  // No call for this message has failed. It is only returning because another message's `RetryAfter` paused the queue
+  // or its key, which must not start this message's `forMs`.
   if (error === undefined && after === 'refusal' && limits.forMs < NONE) return undefined
   const isUntried = command.kind === 'requeue' && command.outage?.calls === 0 && claim.attempt === 1
   return {

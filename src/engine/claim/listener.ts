@@ -19,8 +19,8 @@ export class Listener<A = void> {
   }
 
   /**
-   * Returns a listener that calls both this one and `next`. That is cheaper than a list, because this one is usually
-   * already removed.
+   * Returns a listener that calls both this one and `next`. This listener has usually been removed already, and `next`
+   * is then returned as it is, which is cheaper than keeping a list.
    */
   and(next: Listener<A>): Listener<A> {
     if (!this.#callback) return next
@@ -36,8 +36,8 @@ export class Listener<A = void> {
 }
 
 /**
- * Calls `callback` when all the claims are over. Remove the returned listener when their deliveries move on to the next
- * step.
+ * Calls `callback` when all the claims are over. Call `remove()` on the returned listener when the deliveries move on
+ * to the next operator, so that `callback` can be garbage-collected.
  */
 export function onceOver(claims: readonly HeldClaim[], callback: () => unknown): Listener {
   const listener = new Listener<void>(callback)

@@ -20,14 +20,18 @@ export function keyOf({ claim: { key } }: HeldClaim): Pick<Failure, 'key'> {
 }
 
 /**
- * Prefixes a failure's reason with its step and part, if the user has named that step. An operator's own name would say
- * nothing about the job.
+ * Prefixes a failure's reason with where it happened: the name of the handler or stage, and the part's index if the
+ * message was split. This is done only if the user has set a `name`, because a default name such as `mergeMap` would
+ * say nothing about the job.
  */
 export function withPlace(held: HeldClaim, reason: string): string {
   return failedPartOf(held).step?.name === undefined ? reason : `${describePlace(placeOf(held))}: ${reason}`
 }
 
-/** Returns a part's index in each nested split, outermost first. A copy for a `broadcast` branch adds no index. */
+/**
+ * Returns the position of a part within its split message, with one index for each level of splitting. For example,
+ * `[2, 5]` could be row 5 of file 2. A copy for a `broadcast` branch adds no index.
+ */
 export function indexesOf(held: HeldClaim, until?: HeldClaim): number[] {
   if (held === until || !(held instanceof PartClaim)) return []
   const indexes = indexesOf(held.parent, until)
@@ -35,8 +39,8 @@ export function indexesOf(held: HeldClaim, until?: HeldClaim): number[] {
 }
 
 /**
- * Returns a key that identifies a message or a part across deliveries. A part's key starts with its message's key.
- * `index` appends one more split level.
+ * Returns a string that identifies a message, or a part split from it (such as a row), across deliveries. A part's
+ * string starts with that of its message. With `index`, it identifies the part with that index inside `held`.
  */
 export function pathOf(held: HeldClaim, index?: number): string {
   let path = `${held.queue.name}\0${held.claim.id}\0`

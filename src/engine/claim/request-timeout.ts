@@ -9,8 +9,8 @@ import { isRequest, timeoutOf } from '../../contract/reserved/names.ts'
 import { type Clock, claimedAtOf, type Timer } from '../../contract/runtime/clock.ts'
 
 /**
- * A margin for rounding in stores and timers. A request that is released before the store considers it timed out would
- * be delivered again.
+ * A margin for rounding in stores and timers, which makes the worker abort a timed-out `queue.request()` slightly late.
+ * If the worker released the message before the store considers it timed out, the store would deliver it again.
  */
 const ROUNDING_MS = 3
 

@@ -18,7 +18,10 @@ const REASONS = {
     'two handlers get the same delivery, and the first to finish would ack it for both. Use broadcast instead of share',
 }
 
-/** Each consumer has its own reporter. */
+/**
+ * The error of each consumer whose pipeline is invalid. The key is the consumer's `Reporter`, because each consumer has
+ * exactly one.
+ */
 const refusals = new WeakMap<Reporter, PipelineError>()
 
 export function refuseHandlers({ reporter }: Pick<HeldClaim, 'reporter'>, why: keyof typeof REASONS): void {
@@ -29,11 +32,16 @@ export function refusalOf({ reporter }: HeldClaim): PipelineError | undefined {
   return refusals.get(reporter)
 }
 
-/** Call this before a handler or a stage begins. If the message is acked by now, a refusal would lose its remaining work. */
+/**
+ * Checks that no other handler has already taken this message. Call it before a handler or a stage begins. If the other
+ * handler has already acked the message, this only warns, because failing the pipeline would lose the message's
+ * remaining work.
+ */
 export function checkNotTaken(held: HeldClaim): void {
   if (!held.handlers.isTaken || held.abortReason || held.options.autoAck) return
   if (!held.isHeld) return held.reporter.emit({ type: 'acks-early', why: 'second-handler' })
   refuseHandlers(held, 'shared')
-  // The parts of a split must still reach their handler, which reports the refusal.
+  // Do not release a message that was split into parts. Its parts must still reach their handler, because that is where
+  // the pipeline's error is raised.
   if (!held.isSplit) held.release()
 }

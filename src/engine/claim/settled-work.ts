@@ -26,7 +26,10 @@ export class SettledWork {
   readonly clock: Clock
   readonly reporter: Reporter
   readonly bounds: Bounds
-  /** The subscription of the steps that read the consumer directly. */
+  /**
+   * Stays open while the Millrace operators that read this consumer directly, without an RxJS operator in between, are
+   * subscribed.
+   */
   readonly reading = new Subscription()
   readonly buffers = new Set<AckedBuffer>()
   /**
@@ -35,8 +38,8 @@ export class SettledWork {
    */
   readonly #running = new Map<HeldClaim, Subscription>()
   /**
-   * The claims whose work has lost its concurrency slot after the default `maxLeaseMs`. Only a cancel waits for that
-   * work.
+   * The claims whose handler is still running, but has lost its concurrency slot because it exceeded the default
+   * `maxLeaseMs`. Only a shutdown or an unsubscribe waits for these handlers.
    */
   readonly #withoutLane = new Set<HeldClaim>()
   readonly #deadline: CancelDeadline
@@ -100,8 +103,8 @@ export class SettledWork {
   }
 
   /**
-   * Keeps tracking work that has lost its concurrency slot, so that a cancel can still abort it. Call the returned
-   * function when the work ends.
+   * Keeps tracking a handler that has lost its concurrency slot, so that a shutdown or an unsubscribe can still abort
+   * it. Call the returned function when the handler returns.
    */
   keepWithoutLane(claim: HeldClaim): () => void {
     this.#withoutLane.add(claim)
@@ -119,8 +122,8 @@ export class SettledWork {
   }
 
   /**
-   * Warns of `count` dropped acked messages. `hasEnded` returns whether the whole pipeline has ended, rather than one
-   * subscription that will be renewed.
+   * Warns that `count` messages were acked, but never reached their handler. `hasEnded` returns whether the whole
+   * pipeline has ended, rather than one subscription that will be followed by another.
    */
   onDropped(count: number, hasEnded = (): boolean => true): void {
     const warning = warnOfDropped(this.reporter, count, () => this.isCancelled || hasEnded()).then(() => {
@@ -145,7 +148,7 @@ export class SettledWork {
 
   /**
    * Resolves when no work is running, and no operator is about to emit an acked message. The wait has a time limit only
-   * after a cancel.
+   * after a shutdown or an unsubscribe.
    */
   async whenIdle(): Promise<void> {
     while (this.#running.size > 0 || this.#awaitBuffers()) {
@@ -154,14 +157,16 @@ export class SettledWork {
       await this.#changed.promise
     }
     if (this.isOverdue) this.#onDeadline()
-    // Clear the buffers, or a `filter` would accumulate one listener for each resubscription.
+    // Unregister the counters of buffered messages. Otherwise each resubscription would leave one more listener on an
+    // RxJS operator such as `filter`.
     if (!this.isCancelled) for (const buffer of [...this.buffers]) buffer.clear()
     await this.#warning
   }
 
   /**
-   * Returns whether to keep waiting for an operator's buffer. After a normal end, slow buffers count too, so that a
-   * later cancel can still reach their messages.
+   * Returns whether to keep waiting for an RxJS operator to emit the acked messages that it holds. If the source has
+   * ended without a shutdown, operators that may hold messages for long count too, so that a later shutdown can still
+   * account for those messages.
    */
   #awaitBuffers(): boolean {
     return !this.isOverdue && [...this.buffers].some((each) => each.awaitMove(!this.isCancelled))
@@ -198,7 +203,8 @@ export class SettledWork {
 
   /**
    * Aborts the work on a settled claim. Two cases are left to the consumer's shutdown: a message that is still claimed
-   * must be released first, and a handler whose stream was truncated gets an extra grace period.
+   * must be released first, and a handler that reads a stream which the shutdown has truncated gets an extra grace
+   * period.
    */
   #abort(claim: HeldClaim): void {
     if (!claim.isHeld && !claim.hasCutStream) this.giveUp(claim)

@@ -12,12 +12,15 @@ export class TimeToLive {
   readonly clock: Clock
   readonly claimedAt: number
   readonly leftAtClaimMs: number
-  /** The claims that have a running call: the message's own claim, or the claims of its parts. */
+  /**
+   * The claims that have a running call: the message's own claim, or the claims of the parts (such as rows) that were
+   * split from it.
+   */
   readonly #working = new Set<object>()
   #beganAt: number | undefined
   #countedUntil = 0
   #workMs = 0
-  /** The value of `workMs` when the service began to hang. */
+  /** The working time (`workMs`) up to the first call that timed out. Later calls that time out add nothing to it. */
   #workBeforeHangMs: number | undefined
 
   constructor(clock: Clock, claimedAt: number, leftAtClaimMs: number, isInOutage: boolean) {
@@ -49,7 +52,7 @@ export class TimeToLive {
 
   /**
    * Records that a call has timed out. The first such call counts as work. Later ones have only waited for the hanging
-   * service, so their time is discounted.
+   * service, so their time counts as waiting, and uses up the time to live.
    */
   onTimeout(): void {
     this.#workBeforeHangMs ??= this.workMs
@@ -57,8 +60,9 @@ export class TimeToLive {
   }
 
   /**
-   * Counts all time since work began as work. Called on progress, so that an import does not expire while its rows are
-   * finishing, even if it mostly waits for a `rateLimit` or short outages.
+   * Counts all time since the first call began as working time, which does not use up the time to live. It is called
+   * whenever the job makes progress, so that an import does not expire while its rows are finishing, even if it mostly
+   * waits for a `rateLimit` or short outages.
    */
   countAllAsWork(): void {
     this.#workBeforeHangMs = undefined

@@ -17,7 +17,7 @@ const MAX_POLL_MS = 500
 
 export type AckState = 'open' | 'committed' | 'rolled-back' | 'stale'
 
-/** For each queue, the watches that have open acks, by transaction id. */
+/** For each queue, the watchers of the transactions that have acked a message and are still open, by transaction id. */
 const watchesOf = new WeakMap<AnyQueue, Map<string, TransactionWatch>>()
 
 export class TransactionWatch {

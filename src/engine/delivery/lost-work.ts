@@ -40,8 +40,8 @@ import { PartClaim } from '../claim/part-claim.ts'
 import type { AnyDelivery } from './delivery.ts'
 
 /**
- * Whether a release would repeat no finished call: the message has passed no stage or async function, and is either
- * whole or still inside its split function.
+ * Whether returning the message to its queue would repeat no finished call of user code. That is so if the message has
+ * passed no stage or async function, and is either whole, or still in the function that splits it into parts.
  */
 export function isFresh({ held, root }: AnyDelivery): boolean {
   const isWhole = held === root || (held instanceof PartClaim && held.index < 0 && held.parent === root)
@@ -49,39 +49,42 @@ export function isFresh({ held, root }: AnyDelivery): boolean {
 }
 
 /**
- * Whether a release would repeat a stage, an async function or finished parts. This is the opposite of `isFresh`, with
- * one exception: for the parts of a resumable split, the split and the async functions before it do not count, because
- * they are meant to run again.
+ * Whether returning the message to its queue would repeat finished work: a stage, an async function, or finished parts
+ * (such as rows) of a split message.
+ *
+ * This is the opposite of `isFresh`, except for a split with the option `resumable`. There, the split function and the
+ * async functions before it do not count, because they are meant to run again in each delivery.
  */
 export function repeatsStages(delivery: AnyDelivery): boolean {
   const { held, root } = delivery
   if (held === root || !cursorKeepsParts(delivery)) return !isFresh(delivery)
-  // The split counts as the first call of each part.
+  // A part's `callsPassed` starts at 1, because producing the part counts as a call.
   return held.callsPassed > 1 || root.stagesPassed > 0
 }
 
 /**
- * Whether a release would repeat other parts, because releasing one part releases the whole message. True for every
- * part, even before any has finished, and for a message that `mapParts` has rejoined. It ignores saved progress, so
- * check `cursorKeepsParts` too.
+ * Whether a release would repeat other parts (such as rows) of a split message, because releasing one part releases the
+ * whole message. True for every part, even before any has finished, and for a message that `mapParts` has passed on
+ * after finishing its parts. It ignores saved progress, so check `cursorKeepsParts` too.
  */
 export function wouldRepeatParts(held: HeldClaim): boolean {
   if (!(held instanceof PartClaim)) return held.isRejoined
-  // Index -1 represents the split function itself, so the answer depends on the claim that is being split.
+  // Index -1 is not a real part, but the claim under which the user's split function runs. For that index, the answer
+  // depends on the claim that is being split.
   return held.index >= 0 || wouldRepeatParts(held.parent)
 }
 
 /**
- * Whether the cursor records all finished parts, so that the next delivery skips them. A cursor does not record the
- * parts of a nested split.
+ * Whether the message's stored progress (its cursor) records all finished parts, such as rows, so that the next
+ * delivery skips them. A cursor does not record parts that were split from another part.
  */
 export function cursorKeepsParts({ held, root }: AnyDelivery): boolean {
   return root.isResumable && root.lease.partsDone === 0 && (held.parent ?? root) === root
 }
 
 /**
- * Whether no part of the message has finished, is in a call, or has passed a step. A release then repeats only the
- * split and the calls before it.
+ * Whether this is a part (such as a row) of a split message on which no work has been done yet: no part has finished,
+ * is in a call, or has passed a stage. A release then repeats only the split function and the calls before it.
  */
 export function isUntouched({ held, root }: AnyDelivery): boolean {
   return held instanceof PartClaim && held.parent === root && !root.isRejoined && held.areAllUntouched

@@ -94,8 +94,8 @@ export function changesWithin<T>(queue: OpenQueue<T>, transaction: SqlTransactio
 }
 
 /**
- * Like `changesWithin`, for a synchronous transaction. If the queue's settings are not loaded yet, loads them inside
- * it.
+ * Returns the driver's methods for a synchronous transaction, and throws unless they include `cancel`. If the queue's
+ * settings are not loaded yet, loads them inside that transaction.
  */
 export function changesIn<T>(queue: OpenQueue<T>, connection: object): Required<OwnTransaction> {
   queue.assertUsable()

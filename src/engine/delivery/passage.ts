@@ -20,18 +20,21 @@ export interface RateCharge {
   readonly burst: number
   /** How long the limit takes to refill its whole `burst`. */
   readonly burstMs: number
-  /** The step whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
+  /** The handler or stage whose calls the limit counts. `undefined` until a stage or a handler gets the delivery. */
   payer: Step | undefined
-  /** Returns when the limit's cooldown ends, which may be in the past. */
+  /** Returns when the limit's pause after a `RetryAfter` ends. That time may be in the past. */
   coolsUntil(): number
   coolDown(ms: number): void
   endCooldown(): void
   readonly quota: () => Quota
-  /** Whether the `rateLimit` operator has already charged the first call. */
+  /**
+   * Whether the `rateLimit` operator has already counted the first call against the limit, so that the handler must not
+   * count it again.
+   */
   readonly isPrepaid: boolean
   /**
-   * Computes the cost of a call with only some members of a batch. It keeps their payloads alive, so `payer` clears it
-   * after its last call.
+   * Computes the rate-limit cost of a call with only some messages of a batch. The function keeps the batch's payloads
+   * in memory, so the handler or stage clears it after its last call.
    */
   costOf: ((members: Deliveries) => number | undefined) | undefined
 }
@@ -50,13 +53,16 @@ export class Passage {
    */
   readonly run?: CallAbortState | undefined
   /**
-   * Set if the function of a `filter` or a `mapPayload` has thrown. The delivery travels on to collect all failure
-   * policies, and then fails.
+   * Set if the function of a `filter` or a `mapPayload` has thrown. The delivery continues downstream, so that failure
+   * policies further on, such as `retryLater`, apply too. It fails when it reaches user code.
    */
   readonly failure?: { readonly error: unknown } | undefined
-  /** One charge for each `rateLimit` that the delivery has passed. See `../step/rates/rate-charges.ts`. */
+  /** The cost of a call under each `rateLimit` that the delivery has passed. See `../step/rates/rate-charges.ts`. */
   readonly charges?: readonly RateCharge[] | undefined
-  /** Set for the function of a resumable split: the checkpoint from which it must resume. */
+  /**
+   * Set on the delivery that the user's function of a `resumable` split receives: the last saved `checkpoint()`, such
+   * as a page token, from which that function must resume.
+   */
   readonly checkpoint?: { readonly cursor: unknown } | undefined
 
   constructor(

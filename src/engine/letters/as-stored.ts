@@ -18,7 +18,10 @@ interface Original {
   readonly size: number
 }
 
-/** Caches the decoded original of a split message. Otherwise each part would decode the whole message again. */
+/**
+ * Caches the decoded original of a message that was split into parts (such as rows). Otherwise each part would decode
+ * the whole message again.
+ */
 const originalsOfSplit = new WeakMap<Claim, Original>()
 
 /**
@@ -33,7 +36,8 @@ export async function asStored<U>(
 ): Promise<U> {
   const { codec } = held.queue
   const target = openQueueOf(to)
-  // Under `autoAck` the claim is already over, so its end signal would abort the wait at once.
+  // Wait for the target queue's settings, and abort that wait when the claim is over. Under `autoAck` the claim is
+  // already over, so pass no signal.
   if (target && !target.isReady) await target.ready(held.options.autoAck ? undefined : endSignalOf(held))
   if (codec?.name !== 'json' || target?.codec?.name !== 'json') return payload as U
   const isChanged = mayDiffer && !isEqual(payload, originalsOfSplit.get(held.claim) ?? (await decodeAnew(held, codec)))

@@ -16,8 +16,9 @@ const gather = gathering(storeAllOrEach)
 export const storeTogether: StoreCopy = async (target, message) => gather(target, message)
 
 /**
- * Enqueues messages with one store call. For several messages it clears `isCopy`, because a queue that is too full for
- * one of them would otherwise make all of them dead letters.
+ * Enqueues messages with one store call. With the flag `isCopy`, a full queue turns messages into dead letters instead
+ * of rejecting them. The flag is cleared if there are several messages, because all of them would become dead letters
+ * even if some fit.
  */
 export function storeAll(target: AnyQueue, messages: readonly NewMessage[]): Promise<readonly EnqueueStatus[]> {
   const sent = messages.length > 1 ? messages.map(asRefusable) : messages

@@ -22,7 +22,10 @@ export function exposureOf(home: Home, to: object | undefined, field: string): E
   return new InvalidOptionError(field, target.name, 'a queue with a codec', message)
 }
 
-/** Throws if any known target queue of a pipeline fails the `exposureOf` check. Called when a consumer starts. */
+/**
+ * Throws if a pipeline would move payloads from a queue with a custom codec to a queue without one, which would store
+ * them as plain JSON. Called when a consumer starts.
+ */
 export function refuseExposure(
   home: Home,
   lettersTo: readonly (object | undefined)[],

@@ -37,14 +37,18 @@ export async function bytesForHome(own: Codec, other: Codec, letter: LetterConte
   return (mayBeOwn(own, other, bytes) ? await keep() : undefined) ?? convertIfAble()
 }
 
-/** Returns the mark for a dead letter that keeps its original bytes, in the format of the codec `own`. */
+/**
+ * Returns the header value (mark) that says that a moved dead letter still has its original bytes, as written by the
+ * codec `own`. Returns `undefined` if both queues have the same codec.
+ */
 export function markOfKept(own: Codec, other: Codec): string | undefined {
   return own.name === other.name ? undefined : storedAs(own.name)
 }
 
 /**
- * Returns the mark for a dead letter whose payload is encoded by `other`. It needs one only if `other` is `bytes()`,
- * and `own` could mistake the bytes for its own format.
+ * Returns the header value (mark) that says that a moved dead letter was encoded by `other`, the codec of the
+ * dead-letter queue. That header is needed only if `other` is `bytes()`, and the original codec `own` could mistake the
+ * bytes for its own format.
  */
 export async function markOfEncoded(own: Codec, other: Codec, payload: unknown): Promise<string | undefined> {
   if (other.name !== 'bytes' || !(payload instanceof Uint8Array)) return undefined
@@ -63,8 +67,9 @@ export function read(codec: Codec, bytes: Uint8Array): Promise<Read | undefined>
 }
 
 /**
- * Whether the bytes of a dead letter without a mark may be in the format of `own`. Invalid JSON cannot have come from
- * `json()`.
+ * Whether a moved dead letter that has no header about its encoding may still be in the format of `own`, the codec of
+ * its original queue. For example, bytes that are not valid JSON cannot have been written by the dead-letter queue's
+ * `json()` codec.
  */
 function mayBeOwn(own: Codec, other: Codec, bytes: Uint8Array): boolean {
   return other.name === own.name || other.name === 'bytes' || (other.name === 'json' && !storedJson(bytes))

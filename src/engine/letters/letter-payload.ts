@@ -22,8 +22,8 @@ import { isAlike } from './payload-walks.ts'
 export interface LetterPayload {
   readonly payload: unknown
   /**
-   * Says how the payload was converted, which is needed to send it back. `contract/reserved/origin.ts` defines the
-   * marks.
+   * A header value that says how the payload was converted, so that the dead letter can later be sent back to its
+   * original queue. `contract/reserved/origin.ts` defines the values.
    */
   readonly mark?: string | undefined
 }
@@ -34,7 +34,8 @@ export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promi
   if (!schema) return inputOf(held, to)
   const home = held.queue as OpenQueue<unknown>
   const output = await unlessRefused(async () => ({ value: await decode(home, held.claim.bytes) }))
-  // A schema that looks values up may reject the message by now. In that case, fall back to the handler's copy.
+  // A schema that looks values up, for example in a database, may now reject a payload that it accepted earlier. In
+  // that case, fall back to the handler's copy.
   const payload: unknown = await asStored(held, to, output ? output.value : held.payload)
   if (payload instanceof Encoded) return { payload }
   if (!output) return { payload, mark: TRANSFORMED }
@@ -48,8 +49,9 @@ export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promi
 }
 
 /**
- * Whether the target queue must get the schema's input, because its own schema would convert the output a second time.
- * `false` if the target's schema expects the output: it rejects the input, or leaves the output unchanged.
+ * Whether the target queue must get the payload as it was before the source queue's schema converted it (the input).
+ * That is so if the target's own schema would convert the result (the output) a second time. Returns `false` if the
+ * target's schema expects the output, which means that it rejects the input, or leaves the output unchanged.
  */
 async function needsInput(held: HeldClaim, to: ForwardTarget<never>): Promise<boolean> {
   const schema = openQueueOf<unknown>(to)?.options.schema
@@ -89,8 +91,8 @@ async function encodedBy(
 }
 
 /**
- * Returns the stored bytes, marked to bypass the target's schema. They are converted to the target's codec if it can
- * represent them.
+ * Returns the stored bytes, wrapped so that they bypass the target's schema. The bytes are re-encoded with the target's
+ * codec if that codec can represent the payload.
  */
 export async function storedFormOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const { bytes } = held.claim

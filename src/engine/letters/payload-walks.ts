@@ -22,7 +22,8 @@ interface Spot {
  * also compares the results of `toJSON`, which can reveal private fields that a codec would write.
  */
 export function isAlike(first: unknown, second: unknown): boolean {
-  // Track visited pairs rather than objects, because one object may occur at several paths with different counterparts.
+  // Track visited pairs rather than objects, because one object may occur at several paths and be compared with a
+  // different value at each.
   const twins = new Map<unknown, Set<unknown>>()
   const open = [[first, second]]
   // Iterating an array also visits the items that are pushed during the loop.
@@ -61,7 +62,10 @@ function namesIn(value: Container): (string | symbol)[] {
   return [...Object.keys(value), ...symbols, ...(Array.isArray(value) ? ['length'] : [])]
 }
 
-/** Returns the path of the first of the `differingLeaves` for which `fits` returns `true`. */
+/**
+ * Returns the path of the first leaf (a value without fields or items) of `payload` that differs from `other`, and for
+ * which `fits` returns `true`.
+ */
 export function findLeaf(
   payload: unknown,
   other: unknown,

@@ -30,8 +30,8 @@ const CONVERTED_TWICE =
   'schema'
 
 /**
- * Checks a dead letter that returns to `home` with the payload `repaired`. Throws if a value would be converted twice.
- * Returns a warning if this process cannot check that.
+ * Checks the corrected payload `repaired` with which a dead letter returns to its original queue, `home`. Throws if the
+ * queue's schema would convert a value twice. Returns a warning if this process cannot check that.
  */
 export async function checkRepair(
   home: OpenQueue<unknown>,
@@ -48,8 +48,9 @@ export async function checkRepair(
 }
 
 /**
- * Returns the path of a value that the repair has copied from the schema's output, that is not in the stored input, and
- * that the schema would change again.
+ * Looks for a value in the corrected payload that the queue's schema would convert twice, and returns its path. Such a
+ * value was copied from the schema's output, does not occur in the stored payload, and would be changed by the schema
+ * again.
  */
 async function findConvertedTwice(
   home: OpenQueue<unknown>,
@@ -72,12 +73,17 @@ async function findConvertedTwice(
   })
 }
 
-/** Identifies a value by its path without array indexes, because a repair may remove items from an array. */
+/**
+ * Identifies a value by its path without array indexes, because the user's correction may remove items from an array.
+ */
 function identify(place: string, value: unknown): string {
   return `${place} ${typeof value} ${typeof value === 'object' ? inspect(value) : String(value)}`
 }
 
-/** Returns the identities of all leaves of a payload. Empty if the payload does not decode. */
+/**
+ * Returns an identifying string (path and value) for each leaf of a payload. A leaf is a value without fields or items.
+ * The set is empty if the payload does not decode.
+ */
 async function leavesOf(read: () => unknown): Promise<ReadonlySet<string>> {
   const leaves = differingLeaves(await unlessRefused(read), undefined)
   return new Set(Array.from(leaves, ({ place, value }) => identify(place, value)))

@@ -7,12 +7,12 @@ import type { Problem } from './causes/index.ts'
 import { CAUSES } from './causes/index.ts'
 
 /**
- * The causes that drivers report. A driver sends only a code and a text, so each of these causes needs a different
- * code.
+ * The kinds of warning that a backend's driver can emit. A driver sends only a warning code and a text, and the kind is
+ * looked up by that code. So each of these kinds needs a different code.
  */
 const OF_DRIVERS = ['broker', 'consumer-timeout', 'target'] as const
 
-/** Returns the warning for an event, or `undefined` if the event alone does not identify a cause. */
+/** Returns the warning for an event, or `undefined` if the event alone does not determine a warning. */
 export function problemIn(event: OwnEvent): Problem | undefined {
   switch (event.type) {
     case 'circuit-opened':

@@ -7,13 +7,16 @@
 import type { HoardReport } from '../../contract/monitoring/report.ts'
 
 /**
- * The minimum size and waiting time of a hoard. A smaller or shorter backlog may just be keeping the concurrency slots
- * busy.
+ * The minimum size and waiting time at which a worker's buffered messages are reported as a *hoard*, a backlog that
+ * other workers cannot claim. A smaller or shorter backlog may just be keeping the concurrency slots busy.
  */
 export const MIN_HOARD = 20
 export const MIN_HOARD_MS = 5_000
 
-/** Returns the backlog that one operator is currently buffering, or `undefined` if it is not a hoard. */
+/**
+ * Returns the backlog that one operator is currently buffering, or `undefined` if that backlog is too small or too
+ * recent to report.
+ */
 export type Hoarder = (now: number) => HoardReport | undefined
 
 export function largestHoard(hoards: readonly (HoardReport | undefined)[]): { readonly hoard?: HoardReport } {

@@ -10,21 +10,28 @@ import type { CallTimes, LatestWork, OutageReport, StepCounts, StepDetails } fro
 import { printable, shortened } from '../../contract/text/safe-text.ts'
 import { describeReason } from './causes/describe.ts'
 
-/** Call times are compared by the fastest of this many calls, which is stable even if single calls vary a lot. */
+/**
+ * To detect that calls are slowing down, the fastest of the first `SAMPLE` calls is compared with the fastest of the
+ * latest `SAMPLE` calls. Such a minimum is stable even if single calls vary a lot.
+ */
 const SAMPLE = 16
 /**
- * How many of the latest messages or runs the diagnosis uses to judge a failure rate. Each is one bit of a 32-bit
- * integer.
+ * How many of the most recent messages (or workflow runs) the diagnosis looks at to judge a failure rate. The success
+ * or failure of each is stored as one bit of a 32-bit integer.
  */
 export const LATEST = 32
 const MANY_OTHER_FAILURES = 10
 const MAX_ERROR_LENGTH = 200
 /**
  * An error text is cut to this length before passwords are masked, because masking a whole HTML page takes
- * milliseconds. Half of this length still fits the longest URL that is masked.
+ * milliseconds. The cut keeps the start and the end, and each of them is long enough for the longest URL that the
+ * masking recognises.
  */
 const MAX_MASKED_LENGTH = 8_500
-/** How long an outage stays in the report after its next probe (test call) should have timed out. */
+/**
+ * How long an outage is still reported without new evidence. The time counts from when the next test call to the
+ * failing service should have timed out.
+ */
 const PROBE_MS = 30_000
 
 export const NO_COUNTS: StepCounts = { calls: 0, succeeded: 0, failed: 0, timedOut: 0, refused: 0, repeated: 0 }
@@ -46,8 +53,8 @@ type OutcomeDetails = StepCounts &
 export class Outcomes {
   timeoutMs: number | undefined
   /**
-   * How many messages have failed since the last success, counting only first deliveries whose key was not already in
-   * an outage.
+   * How many messages have failed since the last success, counting only messages in their first delivery. Messages
+   * whose key was already known to have an outage are left out.
    */
   newFailures = 0
   readonly #failedClaims = new WeakSet<Claim>()
@@ -109,8 +116,8 @@ export class Outcomes {
   }
 
   /**
-   * Records that a failed call was part of an outage. Halves the count of other failures, which therefore stays high
-   * only if most calls fail for another reason.
+   * Records that a failed call was part of an outage. It also halves `#otherFailures`, which counts all failures. That
+   * counter therefore stays high only if most failures have nothing to do with an outage.
    */
   onFailedInOutage(): void {
     this.#otherFailures = Math.floor(this.#otherFailures / 2)
@@ -137,8 +144,8 @@ export class Outcomes {
     timed.count += 1
     if (timed.count <= SAMPLE) timed.firstMs = Math.min(timed.firstMs, ms)
     timed.latestMs.push(ms)
-    // Keep only the last third of the calls. An overloaded service may answer few calls in time, and `latestMs` must
-    // not overlap with the fast first calls.
+    // Keep at most the last third of the calls. If an overloaded service has answered only a few calls, `latestMs`
+    // would otherwise still include the fast first calls, and hide the slowdown.
     if (timed.latestMs.length > Math.min(SAMPLE, Math.ceil(timed.count / 3))) timed.latestMs.shift()
   }
 
@@ -166,8 +173,8 @@ export class Outcomes {
   }
 
   /**
-   * Returns the outage to report. First drops outages that no failure has confirmed lately, because another worker may
-   * have made the probe that ended them.
+   * Returns the outage to report. It first forgets outages for which no call has failed lately. Such an outage may be
+   * over without this worker knowing, because another worker made the successful call.
    */
   #longestOutage(now: number): Pick<StepDetails, 'outage'> {
     const probeMs = PROBE_MS + (Number.isFinite(this.timeoutMs) ? Number(this.timeoutMs) : 0)
@@ -175,8 +182,9 @@ export class Outcomes {
       if (entry.outage.since < (this.#succeededAt ?? 0)) entry.until = Math.min(entry.until, now + PROBE_MS)
       if (entry.until + probeMs < now) this.#outages.delete(service)
     }
-    // Report no outage if nothing has ever succeeded and most calls fail for another reason, as after a bad deploy.
-    // Without a success, the old outage of one tenant would look like an outage of the whole step.
+    // Report no outage if nothing has ever succeeded and most calls fail for another reason, as after a bad deploy. An
+    // outage with no success since its start counts as affecting all messages, so one tenant's old outage would be
+    // blamed for the bad deploy.
     if (this.#succeededAt === undefined && this.#otherFailures >= MANY_OTHER_FAILURES) return {}
     const outages = [...this.#outages.values()].map(({ outage }) => outage)
     return leadingOutage(outages, this.#succeededAt ?? this.#startedAt)
@@ -210,8 +218,8 @@ export function leadingOutage(outages: readonly OutageReport[], succeededAt = 0)
 }
 
 /**
- * Masks and shortens an error text for a report. Keeps its end, which has the innermost cause. Returns a copy, because
- * a sliced string keeps the whole original in memory.
+ * Masks the passwords in an error text, and shortens it for a performance report. Keeps the end of the text, which has
+ * the innermost cause. Returns a copy, because a sliced string keeps the whole original in memory.
  */
 export function shortError(text: string): string {
   return structuredClone(shortened(printable(shortened(text, MAX_MASKED_LENGTH)), MAX_ERROR_LENGTH))

@@ -21,7 +21,10 @@ import { eventOf, type Warnings } from './warnings.ts'
 
 export const NOTHING_DONE: Summary = { acked: 0, requeued: 0, deadLettered: 0, lost: 0, ...NOTHING_RELEASED }
 
-/** Sums several summaries field by field. `nothing` has the fields, with the value 0. */
+/**
+ * Sums several summaries field by field. `nothing` is a summary in which every field is 0, and determines which fields
+ * are summed.
+ */
 export function addUp<N extends string>(nothing: Record<N, number>, accounts: readonly Record<N, number>[]) {
   const sum = { ...nothing }
   for (const name of Object.keys(sum) as N[]) for (const account of accounts) sum[name] += account[name]
@@ -32,7 +35,7 @@ export class Reporter {
   readonly warnings: Warnings
   readonly events: EventSink
   readonly onFailure: ((failure: Failure) => void) | undefined
-  /** The source's success and failure counters. Only set if the sink makes reports. */
+  /** The source's success and failure counters. Only set if the pipeline produces performance reports. */
   readonly outcomes?: Outcomes | undefined
   /**
    * Returns whether `outlastOutages` would treat an error as an outage. `undefined` if the consumer already uses that
@@ -62,7 +65,10 @@ export class Reporter {
     return this.#counts
   }
 
-  /** Whether any message has been acked, requeued or dead-lettered, or any part has finished. */
+  /**
+   * Whether any message has been acked, requeued or dead-lettered, or any part (such as a row) of a split message has
+   * finished.
+   */
   get hasSettled(): boolean {
     const { acked, requeued, deadLettered } = this.#counts
     return this.#hasDoneParts || acked + requeued + deadLettered > 0
@@ -81,7 +87,7 @@ export class Reporter {
     if (!this.events.emit(event)) this.warnings.onEvent(event, problem)
   }
 
-  /** Warns of a cause from `causes/`, and emits the event `backend-warning`. */
+  /** Emits one of the warnings that `causes/` defines, together with the event `backend-warning`. */
   warn(...problem: Problem): void {
     this.emit(eventOf(problem), problem)
   }
@@ -131,8 +137,8 @@ export class Reporter {
 
   onSettled(id: string, as: SettledAs, isAfterStop: boolean): void {
     const counts = this.#counts
-    // A release is not progress. Otherwise, releasing the messages that wait behind a hung message would keep that
-    // message alive.
+    // A release is not progress. Otherwise, a consumer with a hung handler would look healthy whenever it releases the
+    // messages that wait behind that handler.
     if (as !== 'released') this.#progressedAt = this.warnings.clock.now()
     if (as === 'acked') counts.acked += 1
     else if (as === 'requeued') counts.requeued += 1
@@ -149,15 +155,18 @@ export class Reporter {
     this.emit({ type: why === 'taken' ? 'lease-lost' : 'lease-expired', id })
   }
 
-  /** Counts a settlement with an unknown outcome, because the store did not confirm it in time. */
+  /**
+   * Counts a message whose ack (or other settlement) may or may not have taken effect, because the store did not
+   * confirm it in time.
+   */
   onUnknown(error: unknown, isAfterStop: boolean): void {
     this.#counts[isAfterStop ? 'abandoned' : 'lost'] += 1
     this.onError(error)
   }
 
   /**
-   * Counts messages that the store may have claimed for this consumer, in a response that came too late for the
-   * shutdown.
+   * Counts messages that may be claimed for this consumer, but that it cannot release, because the store did not answer
+   * the claim request before the shutdown ended.
    */
   onAbandoned(count: number): void {
     this.#counts.abandoned += count

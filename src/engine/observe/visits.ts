@@ -5,10 +5,13 @@
  */
 import type { Claim } from '../../contract/driver/driver.ts'
 
-/** A step remembers at least this many of its most recent unacked messages. */
+/** A handler or a stage remembers at least this many of the messages that it has most recently processed. */
 const REMEMBERED = 10_000
 
-/** How far a message's deliveries have got in a step: the highest part index, or 0 for a whole message. */
+/**
+ * Records how far one message has got in a handler or a stage. For a message that was split into parts (such as rows),
+ * `reached` is the highest part index so far. For a whole message it is 0.
+ */
 interface Visit {
   deliveryCount: number
   reached: number

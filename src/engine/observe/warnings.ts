@@ -27,10 +27,16 @@ export function eventOf([cause, facts]: Problem): WarningEvent {
   return { type: 'backend-warning', code, message: text(facts as never) }
 }
 
-/** The time of the last warning for each subject. A subject is a cause, plus the values of its `per` facts. */
+/**
+ * The time of the last warning for each *subject*, which is the unit of throttling. A subject is a kind of warning,
+ * plus the values of any fields that its definition lists in `per`.
+ */
 type Turns = Map<string, number>
 
-/** The throttle state of causes with `isOfStore`, shared by all queues with the same backend and `onWarning`. */
+/**
+ * The times of the last warnings that concern the whole store rather than one queue (`isOfStore`). All queues with the
+ * same backend and `onWarning` share these times, so that they do not each repeat the warning.
+ */
 const turnsOfStores = new WeakMap<object, WeakMap<object, Turns>>()
 
 export class Warnings {
@@ -39,7 +45,10 @@ export class Warnings {
   readonly clock: Clock
   readonly onWarning: (warning: MillraceWarning) => unknown
   readonly #turns: Turns = new Map()
-  /** For causes with `sums`: the total per subject that has accumulated since the last warning. */
+  /**
+   * For warnings that report a count (`sums`): the total from the throttled occurrences, which the next warning
+   * includes.
+   */
   readonly #unreported = new Map<string, number>()
   readonly #givenAdvice = new Set<string>()
 
@@ -61,15 +70,15 @@ export class Warnings {
   }
 
   /**
-   * Warns if the event indicates a problem. A driver's warning may have no known cause, and is then throttled by its
-   * code.
+   * Warns if the event indicates a problem. A warning from a backend's driver may have no definition in `causes/`, and
+   * is then throttled by its warning code.
    */
   onEvent(event: OwnEvent, problem: Problem | undefined = problemIn(event)): void {
     if (problem) this.#onProblem(problem, event)
     else if (event.type === 'backend-warning' && this.#takeTurn(event.code)) this.#send(event, event.code, event)
   }
 
-  /** Warns immediately, bypassing the throttle. The caller must limit repeats itself. */
+  /** Warns immediately, bypassing the limit of one warning a minute. The caller must limit repeats itself. */
   warnNow(problem: Problem, event?: OwnEvent): void {
     const [cause, facts] = problem
     const { advice }: Cause = CAUSES[cause]

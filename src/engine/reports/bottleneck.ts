@@ -23,15 +23,16 @@ import {
   waitsForLaterSteps,
 } from './readings.ts'
 
-/** Two loads that differ by no more than this count as equal. */
+/** Two steps count as equally busy if their busy shares of the time (their loads) differ by no more than this. */
 const AS_BUSY = 0.02
 /**
- * A step whose load plus its wait for the store reaches this share sets the pace, even if its queue is sometimes empty.
+ * A step counts as the bottleneck if it is busy or waiting for the store for at least this share of the time, even if
+ * its queue is sometimes empty.
  */
 const NEARLY_SATURATED = 0.8
-/** A source that finds nothing for less than this share of the time has a backlog. */
+/** A queue is assumed to have a backlog if its source gets no message for less than this share of the time. */
 const STARVED = 0.1
-/** A step whose lanes wait for at least this share of the time has spare capacity. */
+/** A step whose concurrency slots wait for at least this share of the time has spare capacity. */
 const IDLE = 0.1
 
 /** Returns the bottleneck. `busyShare` is the utilisation of the event loop. */
@@ -48,8 +49,9 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   )
   if (ordered) return slowOrder(ordered)
   const isStarved = allSources(({ step }) => step.waiting + step.limited >= STARVED)
-  // A queue that constantly holds messages back delivers them in bursts. A burst waits even at a limit that is high
-  // enough, so such limits are not suspects. The cooldown of one key looks the same, but causes no bursts.
+  // A queue whose own limit, such as `rate`, is always active delivers its messages in bursts. A burst has to wait even
+  // at a generous `rateLimit`, so limiting operators are not blamed in that case. One key's pause after a `RetryAfter`
+  // looks like such a queue limit, but causes no bursts.
   const isCooling = readings.some(({ isCoolingDown }) => isCoolingDown)
   const hasBursts = allSources(
     ({ step, limits }) => step.limited >= SATURATED && !(isCooling && limits.includes('perKey')),
@@ -62,7 +64,10 @@ export function findBottleneck(readings: Readings, busyShare: number): Finding {
   return claiming && claiming.step.working >= 0.5 ? slowStore(claiming, claiming.step.working) : UNEXPLAINED
 }
 
-/** A quicker step works all the time too while it fills a prefetch. So of two steps that are as busy, the later one is the slower. */
+/**
+ * Finds the busiest step that has no spare capacity. Of two equally busy steps it picks the one further downstream,
+ * because a faster upstream step is also busy all the time while it fills a `prefetch` buffer.
+ */
 function findSaturated(readings: Readings): Reading | undefined {
   const saturated = readings.filter((reading) => loadOf(reading) >= SATURATED)
   const busiest = highest(saturated, (reading) => (waitsForLaterSteps(reading) ? 0 : loadOf(reading)))
@@ -72,7 +77,8 @@ function findSaturated(readings: Readings): Reading | undefined {
 }
 
 /**
- * When no step is saturated, looks for a step that still sets the pace together with the store or a neighbouring step.
+ * Used when no step is busy all the time. Looks for a step that still limits the throughput, because it spends the rest
+ * of its time waiting for the store or for a neighbouring step.
  */
 function findPacing(suspects: Readings, readings: Readings, isStarved: boolean): Finding | undefined {
   const sources = readings.filter(isSource)
@@ -87,7 +93,7 @@ function findPacing(suspects: Readings, readings: Readings, isStarved: boolean):
   return { ...finding, storeShare, ...remedyForTurns(slowest, readings) }
 }
 
-/** The share of its time in which a step waits for the claims of its own source. */
+/** The share of its time in which a step waits for the store to answer the claim requests of its source. */
 function claimShareOf(reading: Reading, sources: Readings, readings: Readings): number {
   const own = sources.filter((source) => readerOf(source, readings) === reading)
   return Math.min(reading.step.waiting - reading.settling, Math.max(0, ...own.map(({ step }) => step.working)))
@@ -148,8 +154,8 @@ function remedyForTurns(slowest: Reading, readings: Readings): Partial<Finding> 
 }
 
 /**
- * Finds a key whose parts wait for lanes. That can happen with one large message, while the queue is empty and other
- * workers are idle.
+ * Finds a message key that has used up its share of a step's concurrency slots. That can happen if one large message is
+ * split into many parts (such as rows), while the queue is empty and other workers are idle.
  */
 function findKeyBacklog(readings: Readings): Finding | undefined {
   const at = readings.findLast((reading) => hasKeyBacklog(reading, readings))
@@ -184,7 +190,8 @@ function starved(sources: Readings, readings: Readings): Finding {
         at,
         sentence: `The queue ${nameOf(at)} has only messages of failing or paused keys ${percent(limited)} of the time.`,
       }
-    // The store's response to a claim does not distinguish a cooldown from a paused key.
+    // The store's response to a claim does not distinguish a pause after a `RetryAfter` from a key that a user has
+    // paused.
     if (!isCooling && limits.has('retryAfter')) limits.add('keyPause')
     const causes = [...limits].map((limit) => LIMITS.get(limit)?.words ?? limit).join(' or ')
     const sentence = `The queue ${nameOf(at)} holds its messages back ${percent(limited)} of the time, because of ${causes}.`

@@ -30,12 +30,15 @@ export function failsOften({ failed, succeeded }: Counts): boolean {
   return failed >= FEW_FAILURES && failed / (failed + succeeded) >= NOTABLE
 }
 
-/** Whether the last few calls have all failed, for any cause. Those calls may lie in earlier reports. */
+/**
+ * Whether the last few calls have all failed, for any cause. Those calls may have happened before the period of the
+ * current report.
+ */
 export function onlyFails({ succeeded, failedInARow }: Counts): boolean {
   return succeeded === 0 && failedInARow >= FEW_FAILURES
 }
 
-/** Whether the step is in an outage, and none of its calls has succeeded since that began. */
+/** Whether the step is in an outage, and none of its calls has succeeded since the outage began. */
 export function isDownForAll({ outage, succeeded, succeededAt = 0 }: Counts): boolean {
   return outage !== undefined && succeeded === 0 && outage.since >= succeededAt
 }

@@ -20,7 +20,8 @@ export type Figures = Omit<FlowReport, 'bottleneck'>
 
 export function judge(figures: Figures): FlowReport {
   const { steps, details, eventLoop } = figures
-  // Group the steps by name in one pass, because with a step in each `groupBy` group, a report can have thousands.
+  // Group the steps by name in one pass, to avoid quadratic time. If each group of an RxJS `groupBy` has its own step,
+  // a report can have thousands of steps.
   const byName = new Map<string, StepReport[]>()
   const readings = steps.map((step, index) => {
     const name = `${step.kind} ${step.name}`

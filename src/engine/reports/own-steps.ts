@@ -19,7 +19,7 @@ export function figuresByQueue(figures: Figures): ReadonlyMap<string, Figures> {
   return new Map(sources.entries().map(([name, own]) => [name, isWide ? downstreamOf(own, figures) : figures]))
 }
 
-/** Keeps only these steps, and those that they feed. */
+/** Returns the figures of only the steps at `indexes`, and of all steps downstream of them. */
 function downstreamOf(indexes: readonly number[], { steps, details, ...rest }: Figures): Figures {
   const reached = new Set(indexes)
   for (const index of reached) for (const next of (details[index] as StepDetails).feeds) reached.add(next)

@@ -6,7 +6,7 @@
 import type { Bottleneck, Change, StepDetails, StepReport } from '../../contract/monitoring/report.ts'
 import { describeName, stepTitle } from '../../contract/text/safe-text.ts'
 
-/** The load (see `loadOf`) at which a step cannot go much faster. */
+/** A step that is busy for this share of the time (see `loadOf`) cannot go much faster. */
 export const SATURATED = 0.9
 /** The smallest share of time, or of calls, that advice should take into account. */
 export const NOTABLE = 0.2
@@ -15,13 +15,13 @@ export interface Reading extends StepDetails {
   readonly step: StepReport
   /** The step's position in the report. */
   readonly index: number
-  /** All steps of the report that have its name and its kind, including itself. */
+  /** All steps of the report with the same name and kind as this step, including this step. */
   readonly namesakes: readonly StepReport[]
 }
 
 export type Readings = readonly Reading[]
 
-/** A bottleneck, with the change that it suggests. */
+/** A bottleneck of a pipeline, with the suggested change that would remove it. */
 export interface Finding extends Pick<Bottleneck, 'kind' | 'key' | 'sentence'> {
   readonly at?: Reading | undefined
   readonly change?: Change['kind'] | undefined
@@ -54,8 +54,8 @@ export function hasLanes({ kind }: StepReport): boolean {
 }
 
 /**
- * Whether, under `isolateKeys`, a key's messages are waiting for this step, and have blocked a slot of an upstream
- * stage for most of the time.
+ * Whether one key has used up its share of this step's concurrency under `isolateKeys`. The signs are that messages of
+ * that key are waiting for the step, and that an upstream stage has been blocked for most of the time.
  */
 export function hasKeyBacklog({ step, waitingKeys, index }: Reading, readings: Readings): boolean {
   if (!hasLanes(step) || !waitingKeys || step.working <= step.limited + step.heldUp) return false
@@ -63,16 +63,16 @@ export function hasKeyBacklog({ step, waitingKeys, index }: Reading, readings: R
 }
 
 /**
- * Whether the step is a limit that holds messages back until others have finished. A slow step downstream makes such a
- * limit look busy too.
+ * Whether the step is `oneAtATime` or `bulkhead`, which delay messages until earlier ones have finished downstream. A
+ * slow step downstream therefore makes these operators look like the bottleneck too.
  */
 export function waitsForLaterSteps({ limits }: Reading): boolean {
   return limits.includes('oneAtATime') || limits.includes('bulkhead')
 }
 
 /**
- * Returns the next stage or handler, whose free slots request this step's messages. `undefined` if a branch,
- * `oneAtATime` or `bulkhead` comes first.
+ * Returns the next stage or handler downstream, whose free concurrency slots pull messages from this step. Returns
+ * `undefined` if the pipeline branches first, or a `oneAtATime` or `bulkhead` comes first.
  */
 export function readerOf({ feeds, index }: Reading, readings: Readings): Reading | undefined {
   const next = feeds.length === 1 ? readings[feeds[0] as number] : undefined

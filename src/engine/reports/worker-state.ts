@@ -14,7 +14,10 @@ export interface WorkerState extends WorkerHealth {
   readonly uses: Readonly<Record<WorkerSetting, boolean>>
 }
 
-/** Whether a worker's calls are failing. All times here are times of reports, not of individual calls. */
+/**
+ * Whether a worker's calls are failing. Each timestamp is that of the periodic report that first showed the change, not
+ * that of an individual call.
+ */
 export interface WorkerHealth {
   readonly reportedAt: number
   /** How many new messages have failed in a row. `failedAt` is when that count last rose. */

@@ -162,8 +162,8 @@ export class StreamReaders {
 
   /**
    * Wraps the stream's async iterator, to notice when a `for await` loop exits. An iterator cannot tell a `break` from
-   * a throw in the loop's body. So if the option `blamesLoops` is set, both fail the loop's current delivery if it is
-   * unsettled.
+   * a throw in the loop's body. So with `whenLeft: 'fail'` (`blamesLoops`), both fail the loop's current delivery if it
+   * is unsettled.
    */
   #watchLoops(stream: Readable): void {
     const iterate = stream[Symbol.asyncIterator]
@@ -211,8 +211,8 @@ export class StreamReaders {
    *
    * - It was caused by a timeout, and the message has come back many times, so that it would probably time out for
    *   ever.
-   * - `blamesLoops` is set. The program must then pass its shutdown signal to the stream, so any other abort is a
-   *   failure.
+   * - The user has set `whenLeft: 'fail'` (`blamesLoops`). The program must then pass its shutdown signal to the
+   *   stream, so any other abort is a failure.
    */
   #onThrown(deliveries: Deliveries, error: unknown): void {
     if (!isAbortError(error)) return this.#onError(deliveries, error)

@@ -1,5 +1,6 @@
 /**
- * The options with which a sink, a loop or a subscription creates its `Scope`. They apply to all consumers of that scope.
+ * The options with which a sink (such as `runWorker`), a `for await` loop or an RxJS subscription runs its flow. They
+ * are stored in the flow's `Scope`, and apply to every queue consumer that the flow starts.
  */
 
 import type { Observable } from 'rxjs'
@@ -38,7 +39,10 @@ export interface ScopeOptions
    * the flow has a `rateLimit` with `by`.
    */
   readonly needsPerKey?: boolean
-  /** Shares the lanes of a step fairly among keys. If absent, values start in their order of arrival. */
+  /**
+   * Creates the object that shares an operator's concurrency fairly among keys. If absent, messages start in their
+   * order of arrival.
+   */
   readonly shareLanes?: typeof shareLanes | undefined
   /** Lets the sink put operators directly downstream of each source. */
   readonly readSource?: <V>(source: Observable<V>, scope: Scope, origin: SourceOrigin) => Reader<V>

@@ -1,6 +1,7 @@
 /**
- * The two kinds of state inside a `Scope`. Each position in a flow has its own `Path`, which describes what lies
- * downstream of that position. All positions share one `Shared` object, which tracks the consumers and their shutdown.
+ * Defines the state inside a `Scope`, the context that a sink passes upstream to each operator and source when it runs
+ * a flow. There are two kinds. Each position in the flow has its own `Path`, which describes what lies downstream of
+ * that position. All positions share one `Shared` object, which tracks the flow's queue consumers and their shutdown.
  */
 
 import type { PipelineError } from '../../contract/errors/errors.ts'
@@ -26,33 +27,42 @@ export interface Path {
   readonly border: Border
   /** The signals of the `merge` operators downstream. */
   readonly signals?: readonly AbortSignal[]
-  /** Reads the deliveries of the branch that this part of the flow is in. */
+  /** Inside a branch of a `route` or `broadcast`: opens the stream of deliveries that are sent to that branch. */
   readonly inlet?: (scope: Scope) => Reader<unknown>
   /**
    * Call it before passing an error to RxJS operators, to learn whether they catch it. Absent if only a sink or a loop
    * is downstream.
    */
   readonly askIfUncaught?: (verdict: Verdict) => void
-  /** Collects the Observables that the steps will read. See `open`. */
+  /**
+   * Collects the RxJS Observables that the flow's operators will read, so that they can be subscribed to early. See
+   * `Scope.open`.
+   */
   readonly inputs?: { subscribeNow(): void }[]
-  /** The meter of the next step, if the sink wants reports. */
+  /** Measures the next downstream operator, if performance reports are enabled. */
   readonly meter?: Meter | Fork | undefined
   /**
-   * Returns the resumable `mapParts` steps downstream. It is a function, because a branch may be read later than its
-   * source.
+   * Returns the downstream `mapParts` operators that have the option `resumable`. It is a function, because the
+   * branches of a `route` start later than their source, and are not known before that.
    */
   readonly splits?: () => readonly SplitCode[]
-  /** The next `oneAtATime` downstream, and whether a `mapPayload` without lanes stands before it. */
+  /**
+   * The next `oneAtATime` downstream. `isMapped` is `true` if a `mapPayload` without its own concurrency comes before
+   * it.
+   */
   readonly order?: { readonly keys: KeyOrder; readonly isMapped: boolean } | undefined
 }
 
-/** The name of a split, and a hash of its code. See `../splits/owner.ts`. */
+/**
+ * Identifies a resumable `mapParts` operator by its name and a hash of its code, so that it can find the progress that
+ * it has stored with a message. See `../splits/owner.ts`.
+ */
 export interface SplitCode {
   readonly name: string
   readonly code: number
 }
 
-/** The state that all parts of a scope share. */
+/** The state that all operators and sources of one running flow share. */
 export interface Shared {
   /** The serial number of this scope in the process. An older scope has a lower number. */
   readonly number: number
@@ -60,8 +70,8 @@ export interface Shared {
   readonly goals: Goals
   readonly tails: Set<Tail>
   /**
-   * One promise for the end of each stray: a flow that feeds this scope without being part of it. See
-   * `../border/rxjs/strays.ts`.
+   * One promise for the end of each flow that turned out to feed this sink through a hand-written RxJS operator, but
+   * was not registered with it. See `../border/rxjs/strays.ts`.
    */
   readonly strays: Set<Promise<unknown>>
   readonly splitTurns: SplitTurns
@@ -78,8 +88,9 @@ export interface Shared {
   /** Whether some part of the flow gathers messages in batches. */
   hasBatches?: boolean
   /**
-   * Remembers that a stage has rejected `autoAck`. Otherwise each resubscription by `retry` would ack and lose one more
-   * message before the stage rejects it again.
+   * The error with which an operator such as `mapPayload` has rejected a source with `autoAck`. It is remembered,
+   * because each resubscription by `retry` would otherwise ack and lose one more message before the operator rejects it
+   * again.
    */
   autoAckRefusal?: PipelineError
 }

@@ -1,7 +1,7 @@
 /**
- * Starts the `Consumer` of a source, for `Scope.start`. It validates and combines the source's options, the sink's
- * options and the requirements of the operators in between. It then registers the consumer with the scope, so that a
- * shutdown reaches it.
+ * Starts the queue consumer for one source of a flow. It validates and combines the source's options, the sink's
+ * options and the requirements of the operators in between. It then registers the consumer with the flow's `Scope`, so
+ * that the sink's shutdown reaches it. `Scope.start` calls this.
  */
 
 import type { SourceOptions } from '../../contract/api/queue.ts'
@@ -34,7 +34,8 @@ export function startConsumer<T>(
   events: EventSink,
 ): Consumer<T> {
   const { lanes = 1, loop, handler, stage } = scope.demand
-  // Downstream of a stage, the handler's prefetch may count parts instead of messages, so use only its concurrency.
+  // If an operator such as `flatMapPayload` comes first, the handler's prefetch may count rows instead of whole
+  // messages. So use only the handler's concurrency then.
   const capacity = stage ? handler?.concurrency : handler?.capacity
   const concurrency = handler?.concurrency
   const refusal = scope.refuseAutoAck(source)
@@ -74,7 +75,8 @@ export function startConsumer<T>(
     hasHandlers: () => consumers.open.some(({ context }) => context.workload.hasHandlers),
   })
 
-  // A `handle()` inside an RxJS operator is invisible until its first call, which sets the `origin` of a tail.
+  // A `handle()` inside an RxJS operator is not known in advance. Its first call sets `origin` on the tracker of those
+  // operators, so check that too.
   consumer.stalls.feedsHandler = () => handler !== undefined || [...scope.tails].some(({ origin }) => origin)
   consumers.add(consumer)
   if (options.until && !isStopped) goals.follow(queue.name, consumer)

@@ -1,14 +1,15 @@
 /**
- * Computes fingerprints: hashes of an item and its index, by which a later delivery of a resumable split recognises the
- * item. They guard against accidental changes, not against attacks.
+ * Computes fingerprints: hashes of one item of a split message, such as a row of a file, together with its index. With
+ * the option `resumable`, a later delivery skips the finished items, and uses the fingerprints to verify that they are
+ * still the same items. They guard against accidental changes, not against attacks.
  *
- * The hash walks the value itself, because `JSON.stringify` would take longer than all other work on a part, and would
+ * The hash walks the value itself, because `JSON.stringify` would take longer than all other work on an item, and would
  * give every `Map` the same text.
  *
- * Stored cursors and the ids of set-aside parts depend on the formula, so an existing formula must never change.
- * Formula 1 comes from version 0.8.0. Formula 2 gives the same hash for most items, but also reads private fields and
- * errors. It also hashes large values inside an item separately, so that their hash can be cached when several items
- * share them.
+ * The hashes are stored with messages, and determine the ids of the items that `setAside` enqueues. So an existing hash
+ * formula must never change. Formula 1 comes from version 0.8.0. Formula 2 gives the same hash for most items, but also
+ * reads private fields and errors. It also hashes large values inside an item separately, so that their hash can be
+ * cached when several items share them.
  */
 import { isAnyArrayBuffer, isMap, isSet } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors/errors.ts'

@@ -1,6 +1,7 @@
 /**
- * Validates what the function of a split has returned, and wraps it in one interface for arrays, iterators and streams.
- * `Splitter` reads the items through that interface, and can close it at any time.
+ * Validates what the user's function of `flatMapPayload` or `mapParts` has returned, and wraps it in one interface for
+ * arrays, iterators and streams. `splitter.ts` reads the elements ("items") through that interface, and can close it at
+ * any time.
  */
 import { isPromise } from 'node:util/types'
 import { describeValue, PipelineError } from '../../contract/errors/errors.ts'

@@ -1,7 +1,7 @@
 /**
  * Detects a deadlock in which an RxJS operator, such as `bufferCount` or `toArray`, waits for more messages while the
- * source waits for those in the buffer to be settled. `Offers` then ends the flow with an error. Decision 0056 in
- * `docs/decisions` explains why the source does not just send more.
+ * source waits for the buffered messages to be settled. `offers.ts`, which feeds the operator, then ends the flow with
+ * an error. Decision 0056 in `docs/decisions` explains why the source does not just send more.
  */
 
 import { PipelineError } from '../../../contract/errors/errors.ts'

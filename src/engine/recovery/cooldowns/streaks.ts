@@ -88,8 +88,8 @@ function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: numbe
 }
 
 /**
- * Returns the key that a `RetryAfter` for this message pauses: its key in the nearest `rateLimit` with `by`, or else
- * its key in the queue.
+ * Returns the key that a `RetryAfter` for this message pauses: its key in the last `rateLimit` that it has passed, if
+ * that limit has `by`, or else its key in the queue.
  */
 function keyOf({ passage, root }: AnyDelivery): string | undefined {
   return passage.charges?.at(-1)?.key ?? cooldownKeyOf(root)

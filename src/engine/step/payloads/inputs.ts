@@ -125,9 +125,9 @@ export class Inputs {
   #replace(member: AnyDelivery, original: Original, repeat: Repeat): NextInput {
     const { held } = member
     const canRelease = repeat !== 'asked' && mayRelease(member)
-    // In an outage, or while the old call is still running, release the message instead of copying its payload. Other
-    // repeats prefer a copy. For example, the search for a batch's bad message would otherwise need a release each time
-    // it divides the batch.
+    // In an outage, or while the old call is still running, release the message if that is allowed, instead of copying
+    // its payload. Other repeats prefer a copy. For example, the search for a batch's bad message would otherwise need
+    // a release each time it divides the batch.
     if (canRelease && (repeat === 'outage' || this.areInUse)) return 'none'
     if (isInBroadcast(held)) return canRelease || repeat === 'outage' ? 'none' : 'same'
     if (!mayHoldSharedObjects(member, repeat) || !original.hasChangedInnerData)

@@ -39,7 +39,8 @@ export async function searchKey<T, M extends Keyed>(
   const found = await search(read, key, position)
   if (!withTotal) return found
   if (page.after !== undefined) return { ...found, total: await count(read, key) }
-  // The first page contains all of the key's messages up to its cursor, so only the rest needs to be counted.
+  // This is the first page, so it has all of the key's messages up to the position `found.next`. Only the rest needs to
+  // be counted.
   const later = found.next === undefined ? 0 : await count(read, key, found.next)
   return { ...found, total: found.items.length + later }
 }
@@ -55,8 +56,8 @@ async function search<M extends Keyed>(read: Read<M>, key: string, { limit, afte
     const own = all.filter((message) => message.key === key)
     const surplus = own[limit - items.length]
     if (surplus) {
-      // Only the store can create a cursor. To get one that points at the first surplus message, read the page again,
-      // ending just before that message.
+      // This page has more of the key's messages than were asked for, and only the store can create a page cursor. To
+      // get a cursor that points at the first extra message, read the page again, ending just before that message.
       page = { ...page, limit: all.indexOf(surplus) }
       if (page.limit === 0) return { items, next: page.after as string }
       continue

@@ -65,7 +65,10 @@ async function* listByIds<T>(
   }
 }
 
-/** Implements `queue.explain()`. It decodes the driver's explanation, and adds the progress of a resumable split. */
+/**
+ * Implements `queue.explain()`. It decodes the driver's explanation, and adds the number of finished parts if a
+ * `resumable` operator has split the message into parts.
+ */
 export async function explain<T>(queue: OpenQueue<T>, id: string): Promise<Explanation> {
   const stored = await queue.call((driver) => explainStored(driver, id))
   const split = 'cursor' in stored ? splitsIn(stored.cursor).at(-1) : undefined

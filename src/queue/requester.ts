@@ -27,7 +27,7 @@ import { enqueue } from './enqueue.ts'
 import { type OutcomeWatch, readOutcome, type Waiter } from './outcome-watch.ts'
 
 const DEFAULT_TIMEOUT_MS = 10_000
-/** How long a failed request, or `close()`, waits for the store to confirm the cancel. */
+/** How long a failed request, or `close()`, waits for the store to confirm that the request's message is cancelled. */
 const CANCEL_BOUND_MS = 1_000
 /** The store rounds its time down, so it may expire a request this much earlier than the requester's timer fires. */
 const ROUNDING_MS = 1
@@ -37,7 +37,10 @@ export class Requester<T> implements Member {
   readonly isRequester = true
   readonly #queue: OpenQueue<T>
   readonly #watch: OutcomeWatch<T>
-  /** One promise for each request, which resolves when the store has responded to the request's final cancel. */
+  /**
+   * Each request ends with a cancel, which deletes what is left of it in the store. This set has one promise for each
+   * request, which resolves when the store has responded to that cancel.
+   */
   readonly #cancels = new Set<Promise<void>>()
 
   constructor(watch: OutcomeWatch<T>) {
@@ -87,8 +90,8 @@ export class Requester<T> implements Member {
   }
 
   /**
-   * Called when the queue closes. It only waits for the cancels, because the `OutcomeWatch` rejects the pending
-   * requests.
+   * Called when the queue closes. It only waits until the pending requests are cancelled in the store. Rejecting those
+   * calls is the job of the `OutcomeWatch`.
    */
   async stop(): Promise<Released> {
     await this.#waitBriefly(Promise.all(this.#cancels))
@@ -107,7 +110,7 @@ export class Requester<T> implements Member {
     stored.then(stopTimer, stopTimer)
   }
 
-  /** Registers a pending cancel, so that `queue.close()` waits for it. */
+  /** Registers the cancel that will delete a finished request from the store, so that `queue.close()` waits for it. */
   #track(cancelling: Promise<void>): Promise<void> {
     const { hints } = this.#queue
     const cancel = cancelling.then(() => {

@@ -18,32 +18,32 @@ import { ANY_KEY, Overtaking, type Subject } from './overtaking.ts'
 import { CALL_BOUND_MS, type CallContext, type CallOptions, type Verb } from './store-call.ts'
 
 export interface Conditions {
-  /** Aborts the wait for the settings, and the retries of a call that has started. */
+  /** Aborts the wait for the queue's settings to load, and the retries of a call that has started. */
   readonly signal?: AbortSignal | undefined
   /** A promise that the call and all later changes wait for. If the promise rejects, so does the call. */
   readonly before?: Promise<unknown> | undefined
   /** The call's timeout. Default: `CALL_BOUND_MS`. */
   readonly boundMs?: number | undefined
-  /** Replaces the usual wait for the settings. */
+  /** A promise to wait for instead of the usual loading of the queue's settings. */
   readonly ready?: Promise<void> | undefined
   /** Runs right before the call starts. If it throws, nothing is sent. */
   readonly check?: () => void
   /** The ids and keys that the call concerns. Without them, the call concerns the whole queue. */
   readonly subjects?: readonly Subject[]
   /**
-   * Whether the call must wait for an earlier purge of another key, which may free an id or capacity that the call
-   * needs.
+   * Whether the call must wait for an earlier `purge({ key })`, even if that purge is for another key. The purge may
+   * free a message id or capacity that this call needs.
    */
   readonly waitsForPurge?: boolean
 }
 
-/** Sends one store call of a task. */
+/** Sends one request to the store, as part of an operation that consists of several requests. */
 export type Send = <R>(verb: Verb<R>) => Promise<R>
 
 interface QueuedCall {
   /**
-   * Marks a call that runs alone, or that searches for a key. Both kinds keep their place in the line until they have
-   * ended.
+   * Set for two kinds of call that later calls may have to wait for until they have finished. `'alone'` blocks all
+   * later calls. `'search'` scans for one key's messages, and blocks the later calls that concern that key.
    */
   readonly kind?: 'alone' | 'search'
   readonly subjects?: readonly Subject[] | undefined
@@ -52,7 +52,7 @@ interface QueuedCall {
   readonly waitsForPurge?: boolean
 }
 
-/** An entry in the linked list of calls: a call that has not started yet, or a running exclusive call or search. */
+/** An entry in the linked list of calls: a call that has not started yet, or a running call that blocks later ones. */
 interface WaitingCall {
   readonly kind: QueuedCall['kind']
   isBlocked: boolean
@@ -71,8 +71,8 @@ export class CallOrder {
   /** How many calls are waiting for their `before` promise. */
   #preparing = 0
   /**
-   * Set while any search is queued or running: the last search, and the calls that may overtake the searches. Those
-   * calls are also in the main list.
+   * Set while a scan for one key's messages (a *search*) is queued or running. `last` is the latest search. `passing`
+   * has the calls that may overtake the searches, which are also in the main list of calls.
    */
   #searches: { last: WaitingCall; readonly rules: Overtaking; readonly passing: Fifo<WaitingCall> } | undefined
   #isOneAlone = false
@@ -97,15 +97,18 @@ export class CallOrder {
     return this.#first ? this.#inTurn(READ, undefined, async () => {}) : undefined
   }
 
-  /** Returns a promise that resolves when a read or a first claim may start, or `undefined` if it may start now. */
+  /**
+   * Returns a promise that resolves when a read, or a new consumer's first claim, may start, or `undefined` if it may
+   * start now.
+   */
   whenReadable(signal: AbortSignal): Promise<void> | undefined {
     const ready = this.#queue.whenReady(signal)
     return this.#first && this.#preparing === 0 ? this.#inTurn(READ, ready, async () => {}) : ready
   }
 
   /**
-   * Sends a call that changes the store, after all earlier calls have started. Its request token lets the store
-   * recognise a retry.
+   * Sends a call that changes the store, after all earlier calls have started. The call gets a sequence number (the
+   * request token), by which the store recognises a retry.
    */
   change<R>(verb: Verb<R>, conditions?: Conditions): Promise<R> {
     const signal = conditions?.signal
@@ -119,8 +122,8 @@ export class CallOrder {
   }
 
   /**
-   * Sends a read-only call. It does not wait for an enqueue's async schema, because that schema may be the one making
-   * this call.
+   * Sends a read-only call. It does not wait for an earlier enqueue whose async schema is still validating. That schema
+   * may itself be making this call, which would deadlock.
    */
   read<R>(verb: Verb<R>, signal?: AbortSignal): Promise<R> {
     const ready = this.#queue.whenReady(signal)
@@ -131,7 +134,8 @@ export class CallOrder {
 
   /**
    * Runs a task exclusively: after all earlier write calls have finished, and before any later call starts. Use it for
-   * a task of several calls, or for a driver method without a request token, which the store cannot order.
+   * a task of several calls, or for a driver method that takes no sequence number (request token), which the store
+   * cannot order.
    */
   alone<R>(task: (send: Send) => Promise<R>, subjects?: readonly Subject[]): Promise<R> {
     const run = async (boundMs: () => number | undefined) => {
@@ -141,7 +145,10 @@ export class CallOrder {
     return this.#inTurn({ kind: 'alone', subjects }, this.#queue.whenReady(), run)
   }
 
-  /** Like `alone`, for a task that changes only the messages of one key. Calls for other keys continue meanwhile. */
+  /**
+   * Runs a task that scans and changes the messages of one key, after all earlier write calls have finished. Later
+   * calls for that key wait for the task, while calls for other keys continue.
+   */
   search<R>({ key, isPurge }: { key: string; isPurge: boolean }, task: (send: Send) => Promise<R>): Promise<R> {
     const ordered = this.#orderedCalls
     const run = async (boundMs: () => number | undefined) => {
@@ -157,13 +164,17 @@ export class CallOrder {
   }
 
   #change<R>(verb: Verb<R>, boundMs = CALL_BOUND_MS, signal?: AbortSignal): Promise<R> {
-    // First send any settlements that are waiting to be batched, so that this call does not overtake them.
+    // First send any acks or other settlements that are waiting to be batched, so that this call does not overtake
+    // them.
     this.#queue.settlements.endLingering()
     if (this.#queue.isClosed) return Promise.reject(this.#queue.closedError())
     return this.#orderedCalls.send(verb, boundMs, signal)
   }
 
-  /** Sends a read, and repeats it if it may have overtaken an earlier change. */
+  /**
+   * Sends a read. If an earlier write had to be retried meanwhile, the read may have reached the store before that
+   * write, so the read is repeated afterwards.
+   */
   #read<R>(verb: Verb<R>, options: CallOptions): Promise<R> {
     const { last, stalls } = this.#orderedCalls
     if (!last) return this.#queue.requestInContext(verb, options)
@@ -233,7 +244,7 @@ export class CallOrder {
     return promise
   }
 
-  /** Notes whether a new call may overtake the searches before it. */
+  /** Records whether a new call may start while an earlier scan for one key's messages (a search) is still running. */
   #noteOvertaking(call: WaitingCall, { subjects, isPurge, waitsForPurge }: QueuedCall): void {
     if (call.kind === 'search') {
       this.#searches ??= { last: call, rules: new Overtaking(), passing: new Fifo() }
@@ -257,7 +268,10 @@ export class CallOrder {
     if (!this.#first) this.#last = undefined
   }
 
-  /** The first call of the line. While a search runs, the first call that may overtake it. */
+  /**
+   * Returns the next call to start, which is usually the oldest. While a scan for one key's messages is running, it is
+   * the oldest call that may overtake that scan.
+   */
   #next(): WaitingCall | undefined {
     const first = this.#first
     const isSearching = first?.kind === 'search' && first.isBlocked && !first.start

@@ -7,7 +7,8 @@ import type { Backend } from '../../contract/driver/driver.ts'
 import { WeakList } from './weak-list.ts'
 
 /**
- * What this file needs from an open queue. Other copies of Millrace in the process use it too, so it must never change.
+ * What this file needs from an open queue. Other installed copies of Millrace in the same process rely on this
+ * interface too, so it must never change.
  */
 export interface Closable {
   /** Used only by {@link consumedOn}, which skips a queue without a name. */

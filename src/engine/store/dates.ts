@@ -11,8 +11,8 @@ export type Times = Pick<NewMessage, 'delayMs' | 'readyAt'>
 
 /**
  * Returns the time fields for a message. A `runAt` that is in the past for this process makes the message ready
- * immediately, even if the store's clock is behind. The exception is the `runAt` of this queue's latest delayed
- * message, which is kept so that the new message does not overtake that one.
+ * immediately, even if the store's clock is behind. There is one exception: if the latest delayed message of this queue
+ * had the same `runAt`, that time is still sent to the store. Otherwise the new message could overtake the earlier one.
  */
 export function timesOf(
   queue: AnyQueue,

@@ -19,15 +19,21 @@ interface Disposed {
 /** The pending disposals of one `await using` block. */
 type Block = Set<Promise<unknown>>
 
-/** Maps a queue to the block that disposes of it, and an error to the block that caused it. */
+/**
+ * Maps each queue that is being disposed to its `await using` block. Also maps the `ClosedError` that the disposal
+ * causes to the same block.
+ */
 const blocks = new WeakMap<object, Block>()
 /**
- * The block whose disposal has just finished. A disposal that begins in the same tick is assumed to belong to that
- * block.
+ * For each backend, the `await using` block that has just finished closing a queue. A disposal that begins in the same
+ * tick is assumed to belong to that block.
  */
 const justEnded = new WeakMap<Backend, Block>()
 
-/** Runs `close` as the disposal of these queues, which must share a backend. */
+/**
+ * Runs `close` on behalf of an `await using` block that disposes of these queues, and records that the disposal is in
+ * progress. The queues must share a backend.
+ */
 export async function asDisposal(
   queues: readonly [Disposed, ...Disposed[]],
   close: () => Promise<unknown>,
@@ -49,7 +55,10 @@ export async function asDisposal(
   }
 }
 
-/** Links the error that ends a queue's workers to the block that is disposing of the queue, if there is one. */
+/**
+ * Links the error that ends a queue's workers to the `await using` block that is disposing of the queue, if there is
+ * one.
+ */
 export function markIfDisposing<E extends object>(error: E, queue: Disposed): E {
   const block = blocks.get(queue)
   if (block) blocks.set(error, block)
@@ -57,7 +66,8 @@ export function markIfDisposing<E extends object>(error: E, queue: Disposed): E 
 }
 
 /**
- * Returns the disposals to await before rejecting with `error`. The set grows while the block closes further queues.
+ * If `error` was caused by an `await using` block that closed a queue, returns promises for that block's disposals. A
+ * worker awaits them before it rejects with `error`. The set grows while the block closes further queues.
  */
 export function disposalsBehind(error: unknown): Iterable<Promise<unknown>> {
   return blocks.get(error as object) ?? []

@@ -18,7 +18,8 @@ import type { Hook, HookedQueue } from './hooks.ts'
 type Entries = readonly Entry<unknown>[]
 type Call = Pick<EnqueueCall, 'entries' | 'cause'>
 /**
- * Stores the entries that the last middleware has passed on, using only their headers. Must not throw synchronously.
+ * The innermost function of the middleware chain, which stores the messages. From the entries that the last middleware
+ * has passed on, it takes only the headers. It must not throw synchronously.
  */
 type Store = (passed: Entries) => Promise<Enqueued[]>
 
@@ -100,9 +101,11 @@ export async function passEnqueue(
 }
 
 /**
- * Runs the middleware for messages that will be stored atomically with a settlement. Resolves to the messages with
- * their new headers as soon as the last middleware calls `next()`, and rejects if one refuses them. Those `next()`
- * calls settle later, when `whenStored` does.
+ * Runs the `enqueue` middleware for messages that will be stored atomically with an ack, as in `delivery.forward()`.
+ *
+ * The ack needs the final headers first. So this resolves to the messages with their new headers as soon as the last
+ * middleware calls `next()`, and rejects if a middleware refuses them. The middleware's `next()` calls resolve later,
+ * when `whenStored` does.
  */
 export function passAhead(
   queue: HookedQueue,

@@ -29,7 +29,10 @@ export interface HookedQueue {
   readonly hooks: Hooks
 }
 
-/** The property under which Millrace's own middleware can provide a `Watcher`. */
+/**
+ * The property under which Millrace's built-in middleware can provide a `Watcher`, an object that is notified of
+ * deliveries, failures and concurrency changes.
+ */
 export const WATCHER = Symbol('millrace.watcher')
 
 /**

@@ -11,14 +11,14 @@
 import { waitAtMost } from '../../contract/runtime/clock.ts'
 import { CALL_BOUND_MS, type CallContext, NO_CONTEXT, StoreCall, timeUpError, type Verb } from './store-call.ts'
 
-/** The pending changes of one queue, as a doubly linked list. */
+/** The pending write calls of one queue, as a doubly linked list. */
 export class OrderedCalls {
   readonly context: CallContext
   last: OrderedCall<unknown> | undefined
   isStalled = false
   /** Incremented whenever a request fails or gets no response in time. */
   stalls = 0
-  /** When a change last timed out. Reset when the store answers any change. */
+  /** When a write call last timed out. It is reset when the store answers any write call. */
   gaveUpAt = Number.NEGATIVE_INFINITY
   #hasLongWaits = false
 
@@ -35,14 +35,19 @@ export class OrderedCalls {
     return change.answer
   }
 
-  /** Rejects all pending changes. Starts with the last, because rejecting the first would send the next one. */
+  /**
+   * Rejects all pending write calls. It starts with the newest, because rejecting the oldest would cause the next one
+   * to be sent.
+   */
   giveUp(error: Error): void {
     while (this.last) this.last.giveUp(error)
   }
 
   /**
-   * Resolves when `last` and all earlier changes have finished. An enqueue with `waitForStoreMs` may wait much longer
-   * than this caller may. Behind such an enqueue, this rejects if the changes are still stalled after `boundMs`.
+   * Resolves when the write call `last` and all earlier ones have finished.
+   *
+   * One of them may be an enqueue with `waitForStoreMs`, which can wait through a much longer outage than this caller
+   * should. In that case, this rejects if the store is still not responding after `boundMs`.
    */
   async whenEnded(boundMs = CALL_BOUND_MS, last = this.last): Promise<void> {
     const { clock, hints } = this.context
@@ -60,8 +65,8 @@ export class OrderedCalls {
 }
 
 /**
- * Waits for a change and all earlier ones. It checks each, because a change that gives up can finish before its
- * predecessors.
+ * Waits for a write call and all earlier ones. It awaits each of them, because a call that times out can finish before
+ * earlier calls do.
  */
 async function untilEnded(last: OrderedCall<unknown> | undefined): Promise<void> {
   for (let change = last; change; change = change.before) await change.answer.catch(() => {})
@@ -72,7 +77,10 @@ class OrderedCall<T> extends StoreCall<T> {
   readonly #orderedCalls: OrderedCalls
   #before: OrderedCall<unknown> | undefined
   #behind: OrderedCall<unknown> | undefined
-  /** Whether the last request named a previous change, and so may have failed only because that change was missing. */
+  /**
+   * Whether the last request told the store to apply it only after a previous write. If so, it may have failed merely
+   * because that previous write had not arrived.
+   */
   #wasBehind = false
   #isSuspended = false
 
@@ -125,7 +133,8 @@ class OrderedCall<T> extends StoreCall<T> {
     const orderedCalls = this.#orderedCalls
     const before = this.#before
     const behind = this.#behind
-    // Unlink this call. An error that the caller keeps may keep it alive, and through the link all later calls too.
+    // Unlink this call. If the caller keeps the call's error, that error may keep this object in memory, and through
+    // `#behind` all later calls too.
     this.#behind = undefined
     if (before) before.#behind = behind
     if (behind) behind.#before = before
@@ -139,8 +148,9 @@ class OrderedCall<T> extends StoreCall<T> {
   }
 
   /**
-   * Sends the first two changes that wait, in place of one that has given up. Behind a backlog of callers with a
-   * timeout, the first change is always about to give up. So single tries would never get their answer in time.
+   * Sends the next two waiting write calls, after the oldest call has timed out during an outage. Sending only one
+   * would not be enough. In a backlog of calls that each have a timeout, the oldest is always about to time out, so its
+   * response would never arrive in time.
    */
   #sendTwo(first: OrderedCall<unknown> | undefined): void {
     let count = 0

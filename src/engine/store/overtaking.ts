@@ -13,17 +13,26 @@ export interface Subject {
   readonly id?: string | undefined
 }
 
-/** A pseudo-key for calls that must wait for every search, but that block no later call for a specific key. */
+/**
+ * A placeholder key for calls, such as reads, that must wait for every running scan of a key's messages. Unlike a call
+ * on the whole queue, such a call does not make later calls for a specific key wait.
+ */
 export const ANY_KEY = Symbol('any key')
 
-/** The keys and ids whose calls must wait. An instance exists only while a search is queued or running. */
+/**
+ * The keys and ids whose calls must wait. An instance exists only while a scan for one key's messages, such as
+ * `purge({ key })`, is queued or running.
+ */
 export class Overtaking {
   readonly #heldKeys = new Set<Subject['key']>([ANY_KEY])
   readonly #heldIds = new Set<string | undefined>()
   #holdsAll = false
   hasPurge = false
 
-  /** Whether a call may overtake the searches. A call without `subjects` affects the whole queue, and never may. */
+  /**
+   * Whether a call may start while earlier scans for a key's messages are still running. A call without `subjects`
+   * affects the whole queue, and never may.
+   */
   allows(subjects: readonly Subject[] | undefined, waitsForPurge = false): boolean {
     if (!subjects || this.#holdsAll || (waitsForPurge && this.hasPurge)) return false
     return !subjects.some(({ key, id }) => this.#heldKeys.has(key) || this.#heldIds.has(id))

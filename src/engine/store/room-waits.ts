@@ -19,14 +19,14 @@ export class RoomWaits {
   /** When an enqueue was last rejected because the queue or its key was full. */
   fullAt = Number.NEGATIVE_INFINITY
   /**
-   * The pending enqueues of each key, with the running one first. Each entry is a function that starts its enqueue if
-   * it is first in line.
+   * The pending enqueues of each key, with the running one first. Each entry is a function that lets its enqueue start,
+   * provided that no earlier enqueue for its keys is pending.
    */
   readonly #calls = new Map<Key, Set<() => void>>()
   readonly #closed = new AbortController()
   /**
-   * Until this time, new enqueues join the line without trying first. Otherwise they would take all free capacity from
-   * the waiting ones.
+   * Until this time, the queue is assumed to be full, so new enqueues wait behind the earlier ones without trying
+   * first. Otherwise new enqueues would take all capacity that frees up.
    */
   #fullUntil = Number.NEGATIVE_INFINITY
 

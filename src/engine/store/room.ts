@@ -15,8 +15,8 @@ const FIRST_PAUSE_MS = 5
 export const LONGEST_PAUSE_MS = 500
 
 /**
- * Marks a `QueueFullError` that even an empty queue would give. It is a global symbol, because the error may come from
- * another copy of Millrace.
+ * Flags a `QueueFullError` for an enqueue that is too large even for an empty queue, so that retrying is useless. It is
+ * a global symbol, because the error may come from another copy of Millrace.
  */
 const PERMANENT = Symbol.for('millrace.permanentRefusal')
 

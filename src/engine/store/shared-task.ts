@@ -20,7 +20,10 @@ export class SharedTask {
     this.task = task
   }
 
-  /** Starts the task without counting as a caller, and returns its promise. */
+  /**
+   * Starts the task if necessary, and returns its promise. Unlike `join`, this does not keep the task running once the
+   * signals of all other callers have aborted.
+   */
   start(): Promise<void> {
     return this.#currentRun().done
   }

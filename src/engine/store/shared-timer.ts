@@ -34,8 +34,8 @@ export class SharedTimer {
   }
 
   /**
-   * Removes a call. If it was the last and was answered, the native timer is kept for reuse, because another call is
-   * likely.
+   * Removes a call. If it was the only pending call, and the store has answered it, the native timer is kept for reuse,
+   * because another call is likely.
    */
   delete(call: Timed, isAnswered = false): void {
     if (call.timerIndex === -1) return

@@ -7,7 +7,10 @@
  * budget, and no batch would become full.
  */
 
-/** The smallest budget. A smaller one would save little memory, and cost a round trip to the store for each batch. */
+/**
+ * The minimum number of payload bytes that `batch` may buffer. A smaller budget would save little memory, and cost a
+ * round trip to the store for each batch.
+ */
 const MIN_BYTES = 8_000_000
 const FIRST_GUESS_BYTES = 250_000
 /** The weight of the newest payload in the moving average of payload sizes. */

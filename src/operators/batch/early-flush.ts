@@ -21,7 +21,7 @@ export interface FlushLimits {
   readonly waitsWhenHeldBack: boolean
 }
 
-/** Summarises the messages of one queue that the last early flush emitted. */
+/** Summarises the messages of one queue that were last emitted early, before their batch's `withinMs`. */
 interface Members {
   readonly keys: Set<string | undefined>
   /** When the newest of these messages was claimed, by the store's clock. */
@@ -40,7 +40,7 @@ export class EarlyFlush {
   #pauseMs = 0
   readonly #probed = new Map<HeldClaim['queue'], Members>()
 
-  /** `flush` makes all partial batches due, and returns the claims of their members. */
+  /** `flush` makes all partial batches ready to be emitted, and returns the claims of their messages. */
   constructor(clock: Clock, limits: FlushLimits, flush: () => readonly HeldClaim[]) {
     this.clock = clock
     this.limits = limits
@@ -48,15 +48,19 @@ export class EarlyFlush {
   }
 
   /**
-   * Called for each new batch member. Resets the backoff if flushing early evidently helps. `gathered` is the number of
-   * buffered messages in all batches.
+   * Called for each message that joins a batch. If the message shows that emitting batches early has unblocked the
+   * queue, this resets the growing pause between early batches. `gathered` is the number of buffered messages in all
+   * batches.
    */
   onMember(held: HeldClaim, gathered: number): void {
     if (this.#pauseMs > 0 && (this.#wasUnblocked(held) || gathered >= maxClaimedOf(held))) this.#pauseMs = 0
     this.schedule()
   }
 
-  /** Schedules a flush if no more messages can come. Always uses a timer, so that messages in transit can join. */
+  /**
+   * If no more messages can arrive, schedules emitting all partial batches. It always uses a timer, so that messages
+   * that are already claimed can still join their batch.
+   */
   schedule(): void {
     if ((this.#timer && !this.#isDelayed) || !this.#mustFlush) return
     const waitMs = areEnding(this.claimants) ? 0 : Math.max(0, this.#probedAt + this.#pauseMs - this.clock.now())
@@ -91,9 +95,9 @@ export class EarlyFlush {
   }
 
   /**
-   * Returns whether the last early flush seems to have unblocked this message. That is so if it has a flushed key, or
-   * if it was already in the queue when the flushed messages were claimed. The second test is needed because the next
-   * message of a flushed key may go to another worker.
+   * Returns whether this message seems to have been blocked until the last partial batches were emitted early. That is
+   * so if it has the same key as a message in those batches, or if it was already in the queue when they were claimed.
+   * The second test is needed because the next message with the same key may go to another worker.
    */
   #wasUnblocked({ queue, claim }: HeldClaim): boolean {
     const probed = this.#probed.get(queue)

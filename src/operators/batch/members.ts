@@ -44,8 +44,8 @@ export function describe<T>(delivery: DeliveryHandle<T>, { by, bytesOf }: Measur
 }
 
 /**
- * The default of `bytesOf`: the stored size of the message. The payload of a split's part was never stored, so it is
- * measured here.
+ * The default of `bytesOf`: the stored size of the message. A part of a message, such as a row from `flatMapPayload`,
+ * was never stored by itself, so its payload is measured here.
  */
 export function usualBytesOf({ held, payload }: DeliveryHandle<unknown>): number {
   const isOwnPayload = held.parent !== undefined && payload !== held.payload

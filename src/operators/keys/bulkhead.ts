@@ -14,7 +14,9 @@ import { KeyQueues, type Place, type QueuePlan } from './key-queues.ts'
 
 export class Bulkhead extends KeyQueues {
   readonly #lookAhead: LookAhead
-  /** How many deliveries found their key free on arrival, and now wait only for a free downstream lane. */
+  /**
+   * How many deliveries did not have to wait for their key, and now wait only for a free concurrency slot downstream.
+   */
   #newcomers = 0
 
   constructor(plan: QueuePlan & Bounds, flow: BaseFlow<unknown>, scope: Scope) {
@@ -27,9 +29,11 @@ export class Bulkhead extends KeyQueues {
   }
 
   /**
-   * How many upstream requests should be pending. While deliveries wait for their key, the operator keeps reading even
-   * if all lanes are busy, until it has one delivery of a non-busy key ready for each lane. Otherwise the buffered
-   * deliveries would take every lane that becomes free, and other keys would never be read.
+   * How many upstream requests should be pending.
+   *
+   * While deliveries wait for busy keys, the operator keeps reading even if all downstream concurrency slots are taken,
+   * until it has one delivery of another key ready for each slot. Otherwise the waiting deliveries would take every
+   * slot that becomes free, and other keys would never be read.
    */
   protected override get wanted(): number {
     if (this.waiting.size === 0) return super.wanted
@@ -46,8 +50,9 @@ export class Bulkhead extends KeyQueues {
   }
 
   /**
-   * Forgets the in-flight claims that have triggered a flush of a downstream `batch`. Each triggers only one flush,
-   * because it may be stuck in a stage rather than waiting in the batch.
+   * Called when a downstream `batch` is told to emit early, because it may hold a message that blocks its key. Forgets
+   * those blocking messages, so that each causes only one early batch: it may be stuck in a slow stage, and not be in
+   * the batch at all.
    */
   protected override onFlush(): void {
     this.blockers.clear()

@@ -24,8 +24,9 @@ import { comparable, type KeyFinder } from './key.ts'
 import { Overtaking } from './overtaking.ts'
 
 /**
- * How long a waiting result may block other keys before it overtakes the slow call. These functions have no timeout, so
- * a hanging call could otherwise block all keys forever. A shorter time would let ordinary calls lose their order.
+ * How long a finished result of an async `filter` or `mapPayload` may block other keys while it waits for an earlier
+ * call of its own key. After that, it overtakes the slow call. Those functions have no timeout, so a hanging call could
+ * otherwise block all keys forever. A shorter time would let ordinary calls lose their order.
  */
 const MAX_BLOCKING_MS = 1_000
 
@@ -36,8 +37,8 @@ const MAX_BLOCKING_MS = 1_000
 type Outcome<D> = D | undefined | Promise<D | undefined>
 
 /**
- * Tracks the results that wait upstream of one `oneAtATime` subscription, because an earlier call with the same key is
- * still running.
+ * Tracks the results of async `filter` or `mapPayload` calls that wait upstream of one `oneAtATime` subscription,
+ * because an earlier call with the same key is still running.
  */
 export class EarlyResults implements KeyOrder {
   readonly keys: KeyFinder
@@ -87,7 +88,7 @@ export class EarlyResults implements KeyOrder {
 
   /**
    * Starts or stops the `MAX_BLOCKING_MS` timer of the oldest waiting result. `isBlocking` is true if the waiting
-   * results keep other keys from reaching free lanes.
+   * results keep other keys from reaching free concurrency slots.
    */
   setBlocking(isBlocking: boolean): void {
     const { first } = this.#waiting
@@ -112,8 +113,8 @@ export class EarlyResults implements KeyOrder {
 
 interface PendingResult {
   /**
-   * Resolves when the next result of the same key may leave: after this result has left. If this delivery was dropped
-   * or has ended, it also waits for the previous result.
+   * Resolves when the next result of the same key may be passed downstream. Usually that is when this result has been
+   * passed on. If this delivery was dropped or is no longer claimed, the previous result must have been passed on too.
    */
   readonly over: Promise<void>
   isOver: boolean
@@ -128,7 +129,10 @@ export class InputOrder {
   readonly feedsStage: boolean
   readonly #lastTurns = new Map<unknown, PendingResult>()
 
-  /** `feedsStage` is true if a stage reads the results. A waiting result then blocks one of that stage's lanes. */
+  /**
+   * `feedsStage` is true if a stage (an operator with its own concurrency) reads the results. Each waiting result then
+   * occupies one of that stage's concurrency slots.
+   */
   constructor(order: KeyOrder, feedsStage: boolean) {
     this.order = order
     this.feedsStage = feedsStage

@@ -11,16 +11,16 @@ import type { HeldClaim } from '../../engine/claim/held-claim.ts'
 import type { AnyDelivery } from '../../engine/delivery/delivery.ts'
 
 /**
- * The `latest` map is simply cleared at this size. It is written on every arrival, and evicting from a full `RecentMap`
- * is too slow for that.
+ * The map that has each key's latest arrival (`latest`) is simply cleared at this size. The map is written on every
+ * arrival, and evicting from a full `RecentMap` is too slow for that.
  */
 const MAX_KEYS = 10_000
 
 interface Position {
   readonly index: number
   /**
-   * For each key, the input index of its latest arrival. Each watched function has its own map, because the inputs of a
-   * `merge` have no common order.
+   * For each key, the input position of the message that last reached `oneAtATime`. Each upstream `filter` or
+   * `mapPayload` has its own map, because the inputs of a `merge` have no common order.
    */
   readonly latest: Map<unknown, number>
 }
@@ -33,8 +33,8 @@ interface Requeued {
 
 export class Overtaking {
   /**
-   * The first requeued message of each key. The warning waits until that message returns here, because another worker
-   * might have finished it in the right order.
+   * The first requeued message of each key. The warning about a lost order is emitted only when that message returns to
+   * this worker, because another worker might have finished it in the right order.
    */
   readonly #requeued = new RecentMap<unknown, Requeued>()
   readonly #positions = new WeakMap<HeldClaim, Position>()

@@ -33,7 +33,10 @@ export class Age {
     this.#since = Math.max(this.#since ?? Number.NEGATIVE_INFINITY, now - waitedMs)
   }
 
-  /** Called when the source wants to claim. If it was empty before, its next message has only just arrived. */
+  /**
+   * Called when the source wants to claim. If its queue was empty at the last claim, its next message has only just
+   * arrived.
+   */
   onReady(now: number): void {
     if (this.#wasEmpty) this.#since = now
     this.#wasEmpty = false
@@ -41,8 +44,8 @@ export class Age {
 }
 
 /**
- * Returns whether a message may be used for the estimate. A message that keeps returning to the queue may not, because
- * it would make its source look the oldest for as long as it exists.
+ * Returns whether a message may be used to estimate how long its queue's next message has waited. A message that keeps
+ * returning to the queue may not, because it would make its source look the oldest for as long as it exists.
  */
 function showsAge(held: HeldClaim): boolean {
   return !held.claim.outage && !hasReturnedOften(held)

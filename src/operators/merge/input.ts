@@ -15,8 +15,8 @@ import type { Claimant, ClaimThrottle } from '../../engine/source/throttles.ts'
 import { Age } from './age.ts'
 
 /**
- * How long lanes wait for a source whose claim request is in flight. A store that hangs must not block the other
- * sources.
+ * How long free concurrency slots are kept for a source whose claim request is in flight. A store that hangs must not
+ * block the other sources.
  */
 const MAX_LANE_WAIT_MS = 250
 
@@ -26,18 +26,22 @@ export interface Share {
   readonly priority: number
   readonly keepsTurns: boolean
   /**
-   * True if this source has a higher priority than another. Lanes then also wait for it during its first claim after an
-   * idle period, because that claim may find a burst of messages.
+   * True if this source has a higher priority than another. Free concurrency slots are then kept for it even during its
+   * first claim after an idle period, because that claim may find a burst of messages.
    */
   readonly isUrgent: boolean
 }
 
 /**
- * The maximum fraction of time for which lanes wait on the mere guess that an urgent source has a burst. Otherwise a
- * trickle of messages from a distant store would keep the lanes idle.
+ * When an idle high-priority source begins to claim, free concurrency slots are kept for it on the guess that more
+ * messages will follow. This is the maximum fraction of time that such guesses may cost. Without it, a trickle of
+ * messages from a distant store would keep the slots idle.
  */
 const GUESS_SHARE = 0.05
-/** How far the guesses may overdraw their time budget: up to `GUESS_SHARE` of this period can be used in advance. */
+/**
+ * Keeping concurrency slots free for a possible burst of high-priority messages may cost only `GUESS_SHARE` of the
+ * time. The allowance of this period can be used in advance.
+ */
 const GUESS_CREDIT_MS = 2_000
 
 /** The round-robin state shared by all inputs with the same priority. */
@@ -68,8 +72,9 @@ export class MergeInput implements ClaimThrottle {
    */
   ticket = 0
   /**
-   * The claim loops that want to claim, each with the number of lanes assigned to it. A loop keeps those lanes until it
-   * sends its claim request, because another throttle may still block it.
+   * The consumers of this source that want to claim, each with the number of concurrency slots assigned to it. A
+   * consumer keeps those slots until it sends its claim request, because another operator, such as a `circuitBreaker`,
+   * may still be delaying it.
    */
   readonly #loops = new Map<Claimant, number>()
   /** How many messages the unanswered claim requests have asked for. */
@@ -86,18 +91,21 @@ export class MergeInput implements ClaimThrottle {
    * after `MAX_LANE_WAIT_MS`.
    */
   readonly #waitTimers = new Map<Claimant, Timer>()
-  /** When each claim loop sent its last claim request. */
+  /** When each consumer sent its last claim request. */
   readonly #claimedAt = new WeakMap<Claimant, number>()
   /**
-   * How each loop's last claim went: `'backlog'` (fast, and got all it asked for), `'short'` (fast, but got fewer), or
-   * `'slow'`. After `'backlog'`, lanes wait for the loop during its next claim, because it will probably want more
-   * soon.
+   * How each consumer's last claim went: `'backlog'` (fast, and got all it asked for), `'short'` (fast, but got fewer),
+   * or `'slow'`. After `'backlog'`, free concurrency slots are kept for the consumer during its next claim, because it
+   * will probably want more soon.
    */
   readonly #lastAnswers = new WeakMap<Claimant, 'backlog' | 'short' | 'slow'>()
-  /** The time at which the waiting caused by past guesses is back within `GUESS_SHARE`. */
+  /**
+   * Keeping concurrency slots free for a burst that may not come has a time budget (`GUESS_SHARE`). This is the time at
+   * which the waits so far are back within that budget.
+   */
   #guessesPaidAt = Number.NEGATIVE_INFINITY
 
-  /** `onChange` is called whenever this input wants lanes, or gives some back. */
+  /** `onChange` is called whenever this source wants concurrency slots, or gives some back. */
   constructor(
     read: (throttle: ClaimThrottle) => Reader<unknown>,
     share: Share,
@@ -111,14 +119,14 @@ export class MergeInput implements ClaimThrottle {
     this.reader = read(this) as Reader<DeliveryHandle<unknown>>
   }
 
-  /** How many lanes are set aside for messages of this source that have not reached the merge yet. */
+  /** How many concurrency slots are reserved for messages of this source that have not reached the merge yet. */
   get incoming(): number {
     let lanes = this.#requested + this.#granted.size
     for (const given of this.#loops.values()) lanes += given
     return lanes
   }
 
-  /** A claim loop of this source that wants more lanes than it has been assigned, if there is one. */
+  /** A consumer of this source that wants more concurrency slots than it has been assigned, if there is one. */
   get waitingLoop(): Claimant | undefined {
     for (const [loop, given] of this.#loops) if (loop.demand > given) return loop
     return undefined
@@ -137,14 +145,14 @@ export class MergeInput implements ClaimThrottle {
   }
 
   /**
-   * How many lanes this source occupies. A message that is being settled does not count, because its lane is already
-   * requesting the next message.
+   * How many concurrency slots this source occupies. A message that is being settled does not count, because its slot
+   * is already requesting the next message.
    */
   get #occupiedLanes(): number {
     return this.incoming + [...this.#arrived].filter(({ isHeld }) => isHeld).length
   }
 
-  /** Assigns up to `lanes` lanes to a waiting claim loop. Returns how many it needed. */
+  /** Assigns up to `lanes` concurrency slots to a waiting consumer. Returns how many that consumer has taken. */
   assign(loop: Claimant, lanes: number): number {
     const given = this.#loops.get(loop) ?? 0
     const taken = Math.min(lanes, loop.demand - given)
@@ -156,8 +164,8 @@ export class MergeInput implements ClaimThrottle {
 
   admit(loop: Claimant, wanted: number): number {
     if (this.isUnlimited) return wanted
-    // A stage between the source and the merge is asking to pass on a message. That message was already assigned a lane
-    // when it was claimed.
+    // A stage between the source and the merge is asking to pass on a message. That message was already assigned a
+    // concurrency slot when it was claimed.
     const { nextClaim } = loop
     if (nextClaim && wanted > 0 && this.#granted.has(nextClaim.parent ?? nextClaim)) return 1
     this.#stopWaitTimer(loop)
@@ -203,8 +211,8 @@ export class MergeInput implements ClaimThrottle {
   }
 
   /**
-   * Stops keeping lanes for loops that will not claim again soon, because they are shutting down or letting one message
-   * run alone.
+   * Stops keeping concurrency slots for consumers that will not claim again soon. Such a consumer is shutting down, or
+   * is running one message alone because that message may have crashed a worker before.
    */
   onExhausted(): void {
     for (const loop of this.#waitTimers.keys()) if (loop.supply !== 'open') this.#takeBack(loop)
@@ -231,8 +239,8 @@ export class MergeInput implements ClaimThrottle {
   }
 
   /**
-   * Takes back the lanes assigned to a claim loop. Called when the loop sends its claim, no longer wants messages, or
-   * has been absent too long.
+   * Takes back the concurrency slots assigned to a consumer. Called when the consumer sends its claim request, no
+   * longer wants messages, or has waited too long for the store's response.
    */
   #takeBack(loop: Claimant): void {
     this.#stopWaitTimer(loop)

@@ -13,14 +13,15 @@ import { type RateGate, UNTIL_WOKEN, wake } from '../../engine/step/rates/rate-w
 import type { Answer, LimitStore } from './limit-store.ts'
 
 /**
- * The longest pause between requests while waiting for a permit or a cooldown. It determines how soon a worker notices
- * that a person has ended the cooldown, or that another worker has returned capacity. It must stay below `MAX_FULL_MS`.
+ * The longest pause between requests while calls wait for capacity, or for a `RetryAfter` cooldown to end. It
+ * determines how soon a worker notices that a person has ended the cooldown, or that another worker has returned
+ * capacity. It must stay below `MAX_FULL_MS`.
  */
 const POLL_MS = 2_000
 const AFTER_ERROR_MS = 500
 /**
- * The maximum number of unreported permits to remember during an outage. The store counts an unreported permit as fully
- * used, which is safe.
+ * The maximum number of used permits (grants of rate-limit capacity) to remember while they cannot be reported to the
+ * store. The store counts an unreported permit as fully used, which is safe.
  */
 const MAX_SPENT = 16
 
@@ -28,18 +29,24 @@ export class Booker {
   readonly store: LimitStore
   readonly gates: readonly RateGate[]
   /**
-   * Incremented whenever this process learns of a cooldown. Turns and permits that were granted in an earlier epoch are
-   * no longer valid.
+   * Incremented whenever this process learns of a cooldown (a pause after a `RetryAfter`). Any permission to make calls
+   * that the store granted before the increment is no longer valid.
    */
   epoch = 0
-  /** When the current cooldown ends, according to the store's last response. */
+  /** When the current pause after a `RetryAfter` ends, according to the store's last response. */
   coolsUntil: number = Number.NEGATIVE_INFINITY
   readonly #key: string
   readonly #askAt: Record<Wish['kind'], number> = { turn: 0, permit: 0 }
   #spent: Permit[] = []
-  /** When a cooldown ends that this process has started, but that the store has not confirmed yet. */
+  /**
+   * The end of a pause that a `RetryAfter` in this process has started, as long as the store has not confirmed that
+   * pause.
+   */
   #unsentUntil = 0
-  /** How many times in a row the store has refused a permit although capacity was less than `POLL_MS` away. */
+  /**
+   * How many times in a row the store has refused to let a call start, although capacity was going to be free within
+   * `POLL_MS`.
+   */
   #refusals = 0
   #lastWish: Wish | undefined
 
@@ -49,7 +56,10 @@ export class Booker {
     this.#key = bookKeyOf(key)
   }
 
-  /** When to ask for a turn again after the store has refused one. 0 while a request is pending. */
+  /**
+   * When to ask the store again for a turn (a time at which a message may pass the operator), after it has refused one.
+   * 0 while a request is pending.
+   */
   get nextTurnAt(): number {
     return this.#askAt.turn === UNTIL_WOKEN ? 0 : this.#askAt.turn
   }
@@ -59,8 +69,8 @@ export class Booker {
   }
 
   /**
-   * Sends a wish to the store, unless it is too early to ask again, or a wish of the same kind is pending. Returns how
-   * many milliseconds the caller must wait, or `UNTIL_WOKEN` if the response will wake it.
+   * Asks the store for rate-limit capacity, unless it is too early to ask again, or a request of the same `kind` is
+   * pending. Returns how many milliseconds the caller must wait, or `UNTIL_WOKEN` if the response will wake it.
    */
   ask(kind: Wish['kind'], wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): number {
     const { clock, line } = this.store
@@ -75,7 +85,8 @@ export class Booker {
       if (hasWaited && !this.#hasWaiters) askAgainIn(0)
       else void this.#sendWish(wishOf, onGranted).then(askAgainIn)
     }
-    // Permits go ahead of turns, because a call that needs a permit already has its turn, and may be blocking a lane.
+    // A request for a permit (to start a call) goes ahead of requests for a turn (to pass the operator). Its message
+    // has already passed the operator, and may be occupying a concurrency slot.
     line.enter(send, kind === 'permit')
     return UNTIL_WOKEN
   }
@@ -90,7 +101,10 @@ export class Booker {
     this.#report()
   }
 
-  /** Reports the used permits to the store, unless another request includes them first. */
+  /**
+   * Tells the store how much of the granted capacity (the permits) was used, unless another request includes that
+   * first.
+   */
   flush(): void {
     this.store.line.enter(() => this.#spent.length > 0 && this.#report(), false)
   }
@@ -100,14 +114,17 @@ export class Booker {
   }
 
   /**
-   * Reports used permits and a new cooldown at once, without asking for capacity. If the request fails, the next wish
-   * includes them.
+   * Tells the store at once about used capacity and a new `RetryAfter` pause, without asking for more capacity. If the
+   * request fails, the next request includes that information.
    */
   #report(): void {
     if (this.store.isInUse) this.#send().catch(() => {})
   }
 
-  /** Sends one wish. Resolves to the delay in milliseconds before the next wish of this kind may be sent. */
+  /**
+   * Sends one request for rate-limit capacity (a *wish*). Resolves to the delay in milliseconds before the next request
+   * of this kind may be sent.
+   */
   async #sendWish(wishOf: (id: string) => Wish, onGranted: (answer: Answer, epoch: number) => void): Promise<number> {
     const { epoch, store } = this
     if (this.#lastWish) store.checkName(this.#key, this.#lastWish)
@@ -124,8 +141,8 @@ export class Booker {
   }
 
   /**
-   * Doubles the wait that a permit request accepts (`withinMs`) after each repeated refusal. Otherwise cheaper calls
-   * could keep taking the capacity that an expensive call is waiting for.
+   * After each repeated refusal, doubles how far in the future (`withinMs`) the store may reserve capacity for this
+   * call. Otherwise cheaper calls could keep taking the capacity that an expensive call is waiting for.
    */
   #withPatience(wish: Wish): Wish {
     if (wish.kind === 'turn' || this.#refusals < 2) return wish
@@ -151,8 +168,8 @@ export class Booker {
       for (const permit of spent) this.onSpent(permit)
       throw error
     } finally {
-      // The store may have granted permits whose responses were lost. Report them as unused, so that their capacity is
-      // freed.
+      // The store may have granted capacity (permits) to requests whose responses were lost. Report those permits as
+      // unused, so that other calls can have the capacity.
       for (const wish of unanswered) if (wish?.kind === 'permit') this.onSpent({ id: wish.id, cost: 0, until: 0 })
     }
   }

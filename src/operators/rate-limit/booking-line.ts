@@ -26,7 +26,7 @@ const SLOW_BY_MS = 250
  */
 const MAX_QUICK_MS = 800
 
-/** A callback that may start one request, and must do so synchronously. */
+/** A callback that is called when a request may be sent. If it sends one, it must do so synchronously. */
 type Send = (hasWaited: boolean) => void
 
 export class BookingLine {

@@ -35,8 +35,9 @@ export class LocalQuota implements Quota {
   }
 
   /**
-   * Called when `limitsFrom` raises the key's limit. Ends the pause that the old limit imposed after the last value,
-   * but keeps any cooldown. `calls` is not paced, so its `dueAt` is in the future only during a cooldown.
+   * Called when `limitsFrom` raises the key's limit. Ends the gap that the old limit imposed after the last delivery,
+   * but keeps any pause from a `RetryAfter`. `calls.dueAt` gives the end of such a pause, because nothing else moves
+   * that time into the future.
    */
   onRaised(now: number): void {
     this.passes.unblock(this.calls.dueAt(now))

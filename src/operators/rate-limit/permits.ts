@@ -15,20 +15,24 @@ import type { Answer, LimitStore } from './limit-store.ts'
 import type { SharedValidity } from './shared-validity.ts'
 
 /**
- * The store grants only permits that start within this time, plus two round trips. A worker that holds a permit does
- * not learn of a new cooldown, so permits must not be booked far ahead.
+ * The store grants a permit (its permission to start calls) only if the permit starts within this time, plus two round
+ * trips. A worker that holds a permit does not learn of a new `RetryAfter` pause, so permits must not be reserved far
+ * ahead.
  */
 const WITHIN_MS = 50
 /**
- * The minimum time for which a permit is valid beyond its round trip. The time doubles whenever a permit expires
- * unused, as on a busy event loop.
+ * The minimum time for which a permit (the store's permission to start calls) is valid, in addition to the round trip
+ * to the store. The time doubles whenever a permit expires unused, as on a busy event loop.
  */
 const MIN_VALID_MS = 15
 const MAX_VALID_MS = 2_000
 const MAX_SLICE_MS = 100
 const GROUP_SIZES = [5, 4, 3, 2]
 
-/** The permit that this process currently holds. Its timestamps use this process's clock. */
+/**
+ * The permit (the store's permission to start calls) that this process currently holds. Its timestamps use this
+ * process's clock.
+ */
 interface HeldPermit {
   readonly id: string
   readonly cost: number
@@ -41,24 +45,24 @@ interface HeldPermit {
 }
 
 /**
- * Returns a safety margin for which each call counts beyond its window, because calls take varying times to reach the
- * rate-limited service.
+ * Returns a safety margin: each call counts against the limit for this much longer than `perMs`, because calls take
+ * varying times to reach the rate-limited service.
  */
 export function marginMsOf({ perMs }: Terms): number {
   return Math.min(1 + perMs / 40, 1_000)
 }
 
 /**
- * Returns the period whose calls a single turn or permit may cover. At a high rate, this bounds the number of requests
- * to the store.
+ * Returns the length of a time slice. One request to the store may reserve capacity for all calls in a slice, which
+ * bounds the number of requests at a high rate.
  */
 export function sliceMsOf({ perMs }: Terms, { tripMs }: LimitStore): number {
   return Math.min(Math.max(Math.min(perMs / 50, MAX_SLICE_MS), 2 * tripMs), perMs / 4)
 }
 
 /**
- * Returns how many calls may share one turn and one permit, as far as `burst` allows, or 0 for no grouping. The group
- * size must divide `limit`, or else the remainder of each window would go unused.
+ * Returns how many calls may be reserved in the store together and start together, as far as `burst` allows, or 0 for
+ * no grouping. The group size must divide `limit`, or else the remainder of each window would go unused.
  */
 export function groupOf(terms: Terms): number {
   const most = Math.min(terms.burst, Math.min(MAX_SLICE_MS, terms.perMs / 10) / msOf(terms, 1))
@@ -85,8 +89,9 @@ export class Permits {
   }
 
   /**
-   * Returns how long a call of this cost must wait, and requests a new permit if the current one does not cover it.
-   * `waiting` is the number of queued calls, which sizes that permit.
+   * Returns how long a call of this cost must wait, and asks the store for a new permit (permission to start calls) if
+   * the current one does not cover the call. `waiting` is the number of queued calls, which determines how much
+   * capacity to ask for.
    */
   delayMs(cost: number, now: number, waiting: number): number {
     const held = this.#held
@@ -99,7 +104,10 @@ export class Permits {
     return this.booker.ask('permit', wishOf, (answer, epoch) => this.#hold(answer, epoch))
   }
 
-  /** Deducts a cost from the current permit. Call it only after `delayMs` has allowed that cost. */
+  /**
+   * Deducts a cost from the capacity that the store has granted (the current permit). Call it only after `delayMs` has
+   * allowed that cost.
+   */
   use(cost: number, now: number): void {
     const held = this.#held as HeldPermit
     held.used += cost

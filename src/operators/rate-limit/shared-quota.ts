@@ -13,7 +13,10 @@ import { Booker } from './booker.ts'
 import type { LimitStore } from './limit-store.ts'
 import { chunkOf, groupOf, marginMsOf, Permits, sliceMsOf } from './permits.ts'
 
-/** The store grants turns at most this far ahead, because the turns of a worker that shuts down are wasted. */
+/**
+ * The store reserves a turn (a time at which a message may pass the operator) at most this far ahead, because the turns
+ * of a worker that shuts down are wasted.
+ */
 const TURN_WITHIN_MS = 2_000
 
 export class SharedQuota implements Quota {
@@ -23,7 +26,10 @@ export class SharedQuota implements Quota {
   readonly calls: RateGate
   readonly passesAsCalls: RateGate
   readonly #booker: Booker
-  /** The last granted turn: the cost that it still covers (`left`), and the time from which it may be used (`from`). */
+  /**
+   * The last turn (permission to pass the operator) that the store has granted: the cost that it still covers (`left`),
+   * and the time from which it may be used (`from`).
+   */
   #turn = { left: 0, from: 0, epoch: 0, hasWaited: false }
   /** When the even pacing would allow the next value, if no other process shared the limit. */
   #dueAt = Number.NEGATIVE_INFINITY
@@ -35,8 +41,8 @@ export class SharedQuota implements Quota {
     const untilTurn = (cost: number, now: number): number => this.#msUntilTurn(cost, now)
     const untilPermit = (cost: number, now: number): number => permits.delayMs(cost, now, this.calls.line.size)
     const untilBoth = (cost: number, now: number): number => untilTurn(cost, now) || untilPermit(cost, now)
-    // With `by`, a value also waits for its permit inside the operator. If it waited in a lane, it would block other
-    // keys.
+    // With `by`, a delivery waits inside the operator until the store also permits its call. If it waited for that in a
+    // concurrency slot, it would block other keys.
     this.passes = gateOf(key === undefined ? untilTurn : untilBoth, (cost, now) => this.#useTurn(cost, now))
     this.calls = gateOf(untilPermit, (cost, now) => permits.use(cost, now))
     this.passesAsCalls = gateOf(untilBoth, (cost, now) => {
@@ -60,9 +66,9 @@ export class SharedQuota implements Quota {
   }
 
   /**
-   * Called when `limitsFrom` raises the key's limit. The store still withholds turns for the interval of the old limit,
-   * such as an hour after a limit of one call per hour. Until then, this process paces itself without turns. Permits
-   * still enforce the limit.
+   * Called when `limitsFrom` raises the key's limit. The store still spaces deliveries by the old limit: after a limit
+   * of one call per hour, it lets none pass for an hour. Until then, this process spaces its deliveries by itself. Each
+   * call still needs the store's permission, so the limit holds.
    */
   onRaised(now: number): void {
     this.#pacesAloneUntil = Math.max(this.#pacesAloneUntil, this.#dueAt, this.#booker.nextTurnAt)
@@ -75,7 +81,8 @@ export class SharedQuota implements Quota {
   }
 
   /**
-   * How much delay the pacing may catch up on. Without this slack, each round trip to the store would lower the rate.
+   * How far the even pacing may fall behind schedule, and then catch up.  Without this slack, each round trip to the
+   * store would lower the rate.
    */
   get #slackMs(): number {
     return 2 * sliceMsOf(this.terms, this.store)
@@ -87,8 +94,8 @@ export class SharedQuota implements Quota {
     if (cost <= left && epoch === this.#booker.epoch) return Math.max(0, from - now)
     const { limit, perMs } = this.terms
     const slice = chunkOf(cost, sliceMsOf(this.terms, this.store) / msOf(this.terms, 1))
-    // Book a whole group only if the last turn had to wait. Below the limit, each worker would hoard the unused rest of
-    // its group.
+    // Reserve capacity for a group of calls at once only if the last reservation had to wait, which shows that the
+    // limit is reached. Below the limit, each worker would keep the unused rest of its group from the other workers.
     const chunk = hasWaited ? Math.max(slice, chunkOf(cost, groupOf(this.terms))) : slice
     const wish: Wish = {
       kind: 'turn',

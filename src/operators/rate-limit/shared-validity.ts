@@ -8,10 +8,14 @@
  * for all of them, and a single key may have too few calls to learn from.
  */
 
-/** The maximum validity. With longer permits, calls could start long after another worker has begun a cooldown. */
+/**
+ * The maximum extra time for which a permit (the store's permission to start calls) stays valid. With longer permits,
+ * calls could start long after a `RetryAfter` in another worker has paused the limit.
+ */
 const MAX_MS = 100
 /**
- * How much an unused or a used permit changes the validity. It settles where about one permit in fifty expires unused.
+ * How the validity of permits (the store's permissions to start calls) changes when one expires unused, and when one is
+ * used. With these steps, about one permit in fifty expires unused.
  */
 const STEPS_MS = { unused: 5, used: -0.1 }
 

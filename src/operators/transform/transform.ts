@@ -93,8 +93,8 @@ export function policyOperator(
         if (last?.before !== delivery.policies) last = { before: delivery.policies, policies: add(delivery.policies) }
         return delivery.with(delivery.payload, last)
       }
-      // Also register the policy in the scope, because an upstream stage or consumer must handle failures of deliveries
-      // that never reach this operator.
+      // Also pass the policy upstream, through the scope. It must apply to deliveries that fail in an upstream stage,
+      // and so never reach this operator.
       const reader = flow.read(scope.withPolicy(add))
       return new TransformReader<V, V>(reader, (value) => passOn(mapDeliveries(value, addTo), scope))
     })
@@ -136,8 +136,8 @@ class TransformReader<T, R> implements Reader<R> {
   }
 
   /**
-   * Reports the end of the source only after all pending changes have resolved. After `take`, the end can arrive first,
-   * and a reader such as `batch` would finish without the last values.
+   * Reports the end of the source only after all pending calls of the async `change` function have resolved. After
+   * `take`, the end can arrive first, and a reader such as `batch` would finish without the last values.
    */
   async #endAfterChanges(): Promise<Result<R>> {
     this.#allChanged ??= Promise.withResolvers<void>()
@@ -154,8 +154,8 @@ class TransformReader<T, R> implements Reader<R> {
   }
 
   /**
-   * Pushes each value to the observer without backpressure. Once a change has been async, each later value waits for
-   * the previous one, to keep the order.
+   * Pushes each value to the observer without backpressure. Once `change` has returned a promise, each later value
+   * waits for the previous one, to keep the order.
    */
   async each(observer: (value: R) => void): Promise<void> {
     let last: Promise<void> | undefined

@@ -11,7 +11,10 @@ import type { Scope } from '../../engine/source/scope.ts'
  */
 const HANGING_MS = 60_000
 
-/** The meters (one for each step) for which the warning was already emitted, so that each step warns only once. */
+/**
+ * The handlers and stages that have already been warned about, so that each causes only one warning. Each is
+ * represented by its `Meter`.
+ */
 const warned = new WeakSet<object>()
 
 export function warnOfMissingTimeouts({ options, sources }: Scope): void {

@@ -90,14 +90,14 @@ export async function sink<T>(
   if (scope.wasStopped) return resultOf(scope, mustRunToCompletion(flow, ofScope))
 
   const { reader, subscribeInputs } = scope.open((inner) => flow.read(inner))
-  // In virtual time, let reports become rare while the flow is idle, unless the user has asked for them. Otherwise a
-  // test that simulates two weeks would have to stop for every report.
+  // In a test's virtual time, let performance reports become rare while the flow is idle, unless the user has asked for
+  // them. Otherwise a test that simulates two weeks would have to stop for every report.
   meters?.start(reportEveryMs, flow.clock !== REAL_CLOCK && !onReport && !publishReports)
 
   // A shutdown closes the consumers first, and then waits for the operators downstream of the handler.
   const stop = async (how: StopOptions) => {
-    // Stop reporting first. The steps run out of work during a shutdown, and a report would wrongly name one of them as
-    // the bottleneck.
+    // Stop the performance reports first. The steps run out of work during a shutdown, and a report would wrongly name
+    // one of them as the bottleneck.
     stopReports()
     letFinish(flow.clock, left.promise)
     const graceEndsAt = scope.stop(how)
@@ -150,7 +150,8 @@ async function awaitOperators(
   clock: Clock,
 ): Promise<void> {
   if (scope.isUnfinished) await afterResults.then(() => scope.beforeCut())
-  // An operator that buffers an endless stream emits its acked messages only now, so wait for that work too.
+  // An RxJS operator may have buffered messages that are already acked, and emit them only now that its source has
+  // completed. Wait for the work on those messages too.
   else if (scope.hasAckedWork) await afterResults.then(clock.yieldToEventLoop).then(() => scope.closed())
   const tails = [...scope.tails].filter(({ origin }) => origin)
   if (scope.isCut && tails.length > 0) {

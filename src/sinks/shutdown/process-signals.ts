@@ -14,7 +14,8 @@ import { REAL_CLOCK, sleep } from '../../contract/runtime/clock.ts'
 const NAMES = ['SIGTERM', 'SIGINT'] as const
 const ECHO_MS = 500
 /**
- * How long the program gets for its own clean-up before `#passOn` re-raises a SIGINT that may have been only an echo.
+ * How long the program gets for its own clean-up before `#passOn` raises a swallowed SIGINT again. The delay applies if
+ * that SIGINT may have been only a duplicate of the first Ctrl-C, as npm and tsx send.
  */
 const CLEAN_UP_MS = 10_000
 /**
@@ -56,9 +57,9 @@ export class ProcessSignals {
   }
 
   /**
-   * Resolves when the time for a duplicate (echo) of a Ctrl-C has passed. Node does not tell a listener who sent a
-   * signal. So until then, a program could not exit by sending itself SIGINT, because that would be mistaken for the
-   * echo.
+   * Resolves when no duplicate (echo) of a Ctrl-C can arrive any more. Under npm or tsx, one Ctrl-C is delivered twice.
+   * Node does not tell a listener who sent a signal. So until then, a program could not exit by sending itself SIGINT,
+   * because that would be mistaken for the echo.
    */
   waitForEcho(): Promise<void> | undefined {
     if (this.echoLeftMs === 0) return this.#echoEnded
@@ -71,7 +72,8 @@ export class ProcessSignals {
 
   /**
    * Removes the listeners, which restores Node's default exit on a signal. After a Ctrl-C, the SIGINT listener stays
-   * until no echo can arrive, because the echo would kill the process during its clean-up.
+   * for a moment, because npm and tsx deliver the signal twice, and the duplicate would kill the process during its
+   * clean-up.
    */
   release(): void {
     this.#isReleased = true
@@ -99,10 +101,11 @@ export class ProcessSignals {
   }
 
   /**
-   * Re-raises a SIGINT that arrived after `release()`, while our listener was only waiting for an echo. Another
-   * listener may have resent the signal to end the process, and we must not swallow it.
+   * Raises a SIGINT again that arrived after `release()`, when our listener was only still there to ignore a duplicate
+   * of the first Ctrl-C. A framework may have sent this signal after its clean-up, to end the process, and we must not
+   * swallow it.
    *
-   * After a `process.once` listener, a resend cannot be told from an echo. In that case the program first gets
+   * If the program used a `process.once` listener, the two cases cannot be told apart. The program then first gets
    * `CLEAN_UP_MS` for its clean-up.
    */
   async #passOn(isResend: boolean): Promise<void> {

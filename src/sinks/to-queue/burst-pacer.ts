@@ -17,7 +17,10 @@ import { sizeOf } from '../../contract/settings/ceilings.ts'
 import type { AnyQueue } from '../../engine/store/open-queue.ts'
 import { BurstRoom } from './burst-room.ts'
 
-/** The longest wait for capacity. So if the target has no workers, pacing delays its overflow by at most this long. */
+/**
+ * The longest time that `toQueue` waits for a full target queue to free up capacity. If the target has no workers, its
+ * overflow is therefore delayed by at most this long.
+ */
 const MAX_WAIT_MS = 10_000
 const POLL_MS = 5
 
@@ -28,8 +31,8 @@ export class BurstPacer {
   #savedCalls = 0
   #hasLackedRoom = false
   /**
-   * How long the last burst took. It estimates the duration of a single-part request, because bursts are small when the
-   * queue is nearly full.
+   * How long the last request to the target queue took. It serves as the estimate for a request with a single message,
+   * because requests are small when the queue is nearly full.
    */
   #callMs = 0
 
@@ -69,13 +72,15 @@ export class BurstPacer {
 
   #onBurst(rooms: readonly BurstRoom[], size: number): void {
     for (const room of rooms) room.onSent(size)
-    // Two requests, one to read the free capacity and one for the burst, have replaced `size` single-part requests.
+    // Count the requests saved. Two requests, one to read the free capacity and one to store the rows, have replaced
+    // `size` requests with one row each.
     this.#savedCalls = Math.max(0, this.#savedCalls + size - 2)
   }
 
   /**
-   * Called when no part fits. Another worker's bursts may have filled the queue, so the first time, every message in
-   * the queue counts as a saved request, which lets this writer wait too.
+   * Called when no row fits into the target queue. This writer may wait for only as long as its batching has saved,
+   * which may be nothing if another worker's batches have filled the queue. So the first time, every message in the
+   * queue counts as one saved request.
    */
   #onLackOfRoom(rooms: readonly BurstRoom[], readMs: number): void {
     if (!this.#hasLackedRoom)
@@ -85,14 +90,17 @@ export class BurstPacer {
   }
 
   /**
-   * Whether the queue is full and has `whenFull: 'dropOldest'`. It would then overflow even if the parts were sent one
+   * Whether the queue is full and has `whenFull: 'dropOldest'`. It would then overflow even if the rows were sent one
    * by one, so they may as well be sent together.
    */
   #dropsAnyway(rooms: readonly BurstRoom[]): boolean {
     return rooms.some(({ isFull }) => isFull) && this.target.settings?.limits.whenFull === 'dropOldest'
   }
 
-  /** Reads how full the target is, and returns a `BurstRoom` for each limit that it has (`maxLength`, `maxBytes`). */
+  /**
+   * Reads how full the target is, and returns the free capacity (a `BurstRoom`) under each limit that it has
+   * (`maxLength`, `maxBytes`).
+   */
   async #readRooms(messages: readonly NewMessage[]): Promise<BurstRoom[]> {
     const { target } = this
     await target.refreshSettings()

@@ -8,29 +8,34 @@
  */
 
 /**
- * How many workers can each use their share of the free capacity at once without overflowing it. A higher number would
- * make the shares smaller, and need more requests.
+ * The number of workers that are assumed to write to the target queue at once. Each uses only its share of the free
+ * capacity, so that together they do not overflow it. A higher number would make the shares smaller, and need more
+ * requests.
  */
 const WRITERS = 8
-/** With space for fewer parts than this, a worker's share would be less than two parts. */
+/**
+ * The target queue counts as nearly full if it has space for fewer messages than this. Each worker's share of that
+ * space would be less than two messages.
+ */
 const NEARLY_FULL = 2 * WRITERS
 
 /** Tracks the capacity under one limit. All amounts are in messages for `maxLength`, and in bytes for `maxBytes`. */
 export class BurstRoom {
   #used = 0
   #free = 0
-  /** The size of each waiting part. */
+  /** The size of each part (such as a row) that is waiting to be stored. */
   #sizes: readonly number[] = []
   #sentParts = 0
   #sent = 0
   #largest = 0
   /**
-   * The amount that this writer has stored since the queue was last empty. `undefined` if another producer or a
-   * consumer has changed the queue since.
+   * The amount (messages or bytes) that this worker has stored in the target queue since that queue was last empty.
+   * `undefined` if another producer or a consumer has changed the queue since.
    */
   #own: number | undefined
   /**
-   * The highest usage that the next read can find if no other producer writes. A higher usage reveals another producer.
+   * How full the target queue can be at the next read if no other producer writes. A higher value reveals another
+   * producer.
    */
   #expected = Number.POSITIVE_INFINITY
   #hasMetWriter = false
@@ -43,7 +48,7 @@ export class BurstRoom {
     return this.#countWithin(this.#free) === 0
   }
 
-  /** How many parts the next request may store. 0 means that they should wait for more capacity. */
+  /** How many parts (such as rows) the next request may store. 0 means that they should wait for more capacity. */
   get burstSize(): number {
     const isAlone = Boolean(this.#own)
     if (this.#countLeaving(NEARLY_FULL - 1) > 0)
@@ -72,16 +77,16 @@ export class BurstRoom {
   }
 
   /**
-   * The mean size of a part, which converts capacity into a number of parts. With the largest size instead, one large
-   * row would make an empty queue look full.
+   * The mean size of a part (such as a row), which converts capacity into a number of parts. With the largest size
+   * instead, one large row would make an empty queue look full.
    */
   get #placeSize(): number {
     return Math.max(1, (this.#sent + sumOf(this.#sizes)) / (this.#sentParts + this.#sizes.length))
   }
 
   /**
-   * The capacity to reserve for other producers, each of which may be sending a part of the largest size. Until another
-   * producer has been detected, the reserve is at most half of the limit.
+   * The capacity to reserve for other producers, each of which may be sending one row of the largest size. Until
+   * another producer has been detected, the reserve is at most half of the limit.
    */
   get #roomOfOthers(): number {
     if (this.#own !== undefined) return 0

@@ -29,8 +29,8 @@ export async function moveWhenRoom<U>(
   const send: StoreCopy = storePart ?? ((target, message) => repeat(() => storeAlone(target, message)))
   const how = { send, repeat, lastTry: () => acking }
   let carry: readonly CarriedMessage[] | undefined
-  // Build the ack command only once, and retry only the ack. That way the middleware, and any target on another
-  // backend, get each copy once.
+  // Build the ack command only once, and retry only the ack. Building it runs the `enqueue` middleware, and stores the
+  // copies for targets on other backends, which must happen only once.
   const prepare = async (): Promise<Command> => {
     carry ??= (await Promise.all(queues.map((to) => carryOrStore(cause, to, entryFor(to), how)))).flatMap(
       (each) => each ?? [],

@@ -10,7 +10,7 @@ import { NEVER } from '../lifecycle/message.ts'
  */
 export class HintBoard {
   readonly hints = new Subject<Hint>()
-  /** Ids of messages whose outcome a caller waits for. */
+  /** The ids of the messages whose result some code in this process is waiting for. */
   readonly watched = new Set<string>()
 
   publish({ isReady, dueAt, cancelled, ended }: Changes, now: number): void {

@@ -47,8 +47,8 @@ export class Tidying {
   }
 
   /**
-   * Cleans up each queue of the store once. Errors are ignored, because the store's user may lack permission to list or
-   * use a queue, and the next round tries again.
+   * Cleans up each queue of the store once. Errors are ignored, because the database user may lack the permission to
+   * list or use a queue. The next clean-up tries again.
    */
   async #round(): Promise<void> {
     const beganAt = REAL_CLOCK.now()

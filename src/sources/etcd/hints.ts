@@ -65,8 +65,8 @@ export class EtcdHints {
   }
 
   /**
-   * Starts a temporary watch in a process without consumers, so that it can see when it is its turn to write. The watch
-   * stops once the process no longer competes with other writers.
+   * Starts a temporary etcd watch in a process without consumers. Competing processes take turns to write, and only a
+   * watch shows this process when the others have written. The watch stops once the process no longer competes.
    */
   watchBriefly(): void {
     if (this.#listeners > 0) return

@@ -27,8 +27,9 @@ export function cancelAsAsked(queue: QueueStore, { id, expect, endsClaim }: Canc
 }
 
 /**
- * Cancels a message and its follow-up. A waiting message is cancelled immediately. A claimed message is only flagged,
- * and its consumer is notified. If the id belongs to an answered request, the stored reply is deleted.
+ * Cancels a message, and any newer version of it that is waiting (its follow-up). A ready or delayed message is
+ * cancelled immediately. A claimed message is only flagged, and its consumer is notified. If the id belongs to a
+ * `request()` that was already answered, the stored reply is deleted.
  */
 export function cancel(queue: QueueStore, id: string): CancelReply {
   promoteFollowUp(queue, id)

@@ -42,7 +42,7 @@ export interface HistoryStore {
 export type Stamp = Pick<StoredFinished, 'number' | 'endedAt'>
 export type HistoryFilter = Pick<HistoryPage, 'id' | 'key' | 'limit'>
 
-/** The part of a `QueueStore` that these rules need. */
+/** The part of a `QueueStore` that the history functions need. */
 interface Queue {
   readonly now: number
   readonly settings: SharedSettings
@@ -117,8 +117,8 @@ export function cursorNumberOf({ after }: HistoryPage): number | undefined {
 }
 
 /**
- * Whether an entry matches the filter. An old cursor can point to an entry with another id or key, because the
- * numbering restarts when the history becomes empty.
+ * Whether a history entry matches the filter. The store has already filtered, but an old page cursor can point to an
+ * entry with another id or key, because entry numbers restart when the history becomes empty.
  */
 function fits(message: StoredFinished, { id, key = message.key }: HistoryFilter): boolean {
   return id === undefined ? message.key === key : message.id === id

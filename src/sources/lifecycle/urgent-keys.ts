@@ -44,8 +44,8 @@ export function admitUrgentKeys(queue: QueueStore): void {
 }
 
 /**
- * Whether a key is waiting for the next round of the round-robin, while other keys of its rank are still in the current
- * round. Always `false` without `ageing`.
+ * Whether a key is waiting for the next round of the round-robin, while other keys with the same priority rank are
+ * still in the current round. Always `false` without `ageing`.
  */
 export function waitsForNextRound({ keyQueues, gate, settings }: QueueStore, key = NO_KEY): boolean {
   const own = settings.ageing ? keyQueues?.read(key) : undefined

@@ -22,7 +22,7 @@ export const OLD_VERSION = 1
 export const OLD_SUFFIX = 'q'
 
 /**
- * The suffixes of a queue's Redis keys, in the order in which the script expects them. `docs/formats.md` describes
+ * The suffixes of a queue's Redis keys, in the order in which the Lua script expects them. `docs/formats.md` describes
  * each.
  */
 export const SUFFIXES = [
@@ -89,7 +89,7 @@ export function namesKeyOf({ keyPrefix, hashTag }: KeySpace): string {
   return `${keyPrefix}millrace:${hashTag === undefined ? '' : `{${escaped(hashTag)}}:`}names`
 }
 
-/** The Pub/Sub channel on which the script wakes all consumers of a queue. */
+/** The Pub/Sub channel on which the Lua script wakes all consumers of a queue. */
 export function channelOf(prefix: string): string {
   return `${prefix}:hints`
 }

@@ -34,8 +34,8 @@ const MAX_SMALL_PAGES = 10
 const CACHE_MS = 600_000
 
 /**
- * A special member of the cached set. It is not a queue name: its score says whether the scan that fills the set has
- * finished.
+ * A special member of the sorted set that caches the queue names. It is not a queue name: its score says whether the
+ * scan that fills the set has finished.
  */
 const STATE = ''
 const [FILLING, COMPLETE] = [0, 1]

@@ -32,7 +32,10 @@ export interface Get {
   readonly limit?: number
   /** Returns only the keys, without their values. */
   readonly keysOnly?: boolean
-  /** Turns the read into a count of the keys from `from` up to this key. `get` is then only a name for the result. */
+  /**
+   * Makes the read return a count instead of values: the number of keys from `from` up to this key. `get` is then only
+   * the name under which the count is cached.
+   */
   readonly countTo?: string
   /** The expected size of the value, if it is known to be large. The call then gets a longer deadline. */
   readonly bytes?: number
@@ -62,7 +65,10 @@ export interface KeyValue {
 export interface TxnReply {
   readonly succeeded: boolean
   readonly revision: number
-  /** The rows that each `Op` has read, in the order of the request. A put or a delete has none. */
+  /**
+   * For each operation of the transaction, in order, the keys and values that it has read. The list is empty for a put
+   * or a delete.
+   */
   readonly found: readonly (readonly KeyValue[])[]
 }
 
@@ -122,7 +128,7 @@ export class EtcdClient {
       revision: Number(reply.header.revision),
       found: flattened(reply.responses).map(({ response_range }) => {
         const { kvs = [], count = '0' } = response_range ?? {}
-        // Return a count as a single row whose value is the number.
+        // For a read that only counts, return one key-value pair whose value is the count.
         if (kvs.length === 0 && count !== '0') return [{ key: '', value: Buffer.from(count), revision: 0 }]
         return kvs.map((kv) => this.#keyValue(kv))
       }),

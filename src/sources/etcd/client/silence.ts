@@ -1,7 +1,6 @@
 /**
- * Pauses all retries for a moment, again and again, while etcd is not responding. This lets a program exit once it has
- * stopped waiting for etcd. `Cluster` reports every call here, and `Store` and `Leases` check `holdsRepeats` before
- * they retry.
+ * Leaves gaps between retries while etcd is not responding, so that a program can exit once it has stopped waiting for
+ * etcd. `Cluster` reports every call here, and `Store` and `Leases` check `holdsRepeats` before they retry.
  *
  * Node cannot exit while a call is in flight, nor for another second after `etcd3` has failed to connect. If each queue
  * and each lease retried on its own schedule, the retries would overlap, and keep the process alive until etcd is back.

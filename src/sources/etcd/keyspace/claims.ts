@@ -226,7 +226,7 @@ export class Claims {
   }
 
   #byProcess(): HeldClaim[] {
-    // Always include this process, whose record may not be stored yet.
+    // Always include this process, because its claims may not be stored in etcd yet.
     const holders = new Set([this.plan.holder])
     for (const { key, value } of this.#storedRecords()) {
       this.plan.addKnown(key, value)

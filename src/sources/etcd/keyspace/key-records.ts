@@ -96,8 +96,8 @@ export class KeyRecords {
   }
 
   /**
-   * Adds a ready or delayed message to its key's index and counts. If `stored` (the encoded message) is given and
-   * small, the index row contains a copy of it.
+   * Adds a ready message to its key's index, or counts a delayed message that was never delivered. If `stored` (the
+   * encoded message) is given and small, the index entry contains a copy of it.
    */
   add(message: Message, stored?: Buffer): void {
     if (awaitsFirstTry(message)) this.change(message.key).untried += 1

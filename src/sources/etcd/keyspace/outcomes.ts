@@ -45,7 +45,7 @@ export class Outcomes {
     return { forgetAt, pagesEndAfter: this.#pagesEndAfter, highestReused: this.#highestReused }
   }
 
-  /** Whether some outcomes may be past their retention. */
+  /** Whether some records of finished messages may be past their retention. */
   get areDue(): boolean {
     return this.#forgetAt <= this.queue.now
   }

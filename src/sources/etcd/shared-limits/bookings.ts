@@ -40,8 +40,8 @@ export class EtcdBookings {
   #lease: { readonly id: Promise<string>; readonly endsAt: number } | undefined
   readonly #known = new Map<string, KeyValue | undefined>()
   /**
-   * The latest batch for each key. A batch waits for the previous one, because concurrent writes to the same record
-   * would conflict.
+   * For each key of the rate limit, the latest batch of requests. A batch waits for the previous one, because
+   * concurrent writes to the same etcd key would conflict.
    */
   readonly #batches = new Map<string, Batch>()
 
@@ -102,8 +102,8 @@ export class EtcdBookings {
   }
 
   /**
-   * Tries one compare-and-swap. Resolves to `undefined` if another process has changed the record. The current record
-   * is then cached for the next try.
+   * Tries one compare-and-swap of a rate limit's state. Resolves to `undefined` if another process has changed that
+   * state. The current state is then cached for the next try.
    */
   async #tryToWrite(key: string, requests: readonly BookRequest[]): Promise<readonly BookReply[] | undefined> {
     const stored = this.#known.get(key)
@@ -132,8 +132,8 @@ export class EtcdBookings {
   }
 
   /**
-   * Returns a lease that lasts at least `ms`, so that etcd deletes a record once it is idle. A new lease is granted for
-   * twice that time, so that many writes can share it.
+   * Returns an etcd lease that lasts at least `ms`, with which etcd deletes a rate limit's state once it is idle. A new
+   * lease is granted for twice that time, so that many writes can share it.
    */
   #leaseFor(ms: number): Promise<string> {
     const now = this.clock.now()

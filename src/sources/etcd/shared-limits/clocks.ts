@@ -66,7 +66,10 @@ export class Clocks {
   /** For each other clock, a lower bound for how far it was ahead of ours, and when that was observed. */
   readonly #bounds = new Map<string, { readonly aheadMs: number; readonly at: number }>()
 
-  /** Converts a stored record to this process's clock, assuming that no other clock is more than `skewMs` behind. */
+  /**
+   * Converts a rate limit's stored state to this process's clock, assuming that no other clock is more than `skewMs`
+   * behind.
+   */
   convert(record: LimitRecord | undefined, now: number, skewMs: number): Converted {
     this.#learn(record?.clocks ?? {}, now)
     // Give our clock a new name after each jump. Other processes remember how far ahead each named clock is at least,

@@ -29,8 +29,8 @@ interface ConnectTarget {
 /** The SQLSTATE classes that make a worker fail: a privilege, a table or a feature is missing. */
 const BAD_SET_UP = /^(?:0A|3F|42)/
 /**
- * The SQLSTATE classes that are caused by one row, and fail only its operation: a bad value, a constraint, a limit or a
- * trigger.
+ * The SQLSTATE classes that the data of a single row causes: a bad value, a constraint, a limit or a trigger. Only the
+ * operation that writes that row fails.
  */
 const BAD_ROW = /^(?:22|23|54|P0)/
 /** The SQLSTATE classes of a login with a wrong setting, user, password or database. */

@@ -87,8 +87,8 @@ export abstract class Plan<Working extends WorkingSet> implements SetHost {
   }
 
   /**
-   * Makes the next load read every row that the operations have used. Call it if they ran on cached rows, which may be
-   * stale.
+   * Makes the next snapshot include every row that the operations have used. Call it if they ran on cached rows, which
+   * may be stale.
    */
   wantAll(): void {
     for (const set of this.sets.values()) set.missAll()

@@ -32,8 +32,8 @@ export function publishQuick(hints: PostgresHints, plan: QuickPlan, reply: Store
 
 export function publishExact(hints: PostgresHints, plan: ExactPlan): void {
   for (const { name, changes, counters, snapshot, now, watchedUntil, isOutdated } of plan.sets.values()) {
-    // Also notify when an expired delay or lease has made a message ready, because most processes have no exact timer
-    // for that.
+    // Also wake the consumers if a delay or a lease has expired and made a message ready. Only one idle process has a
+    // timer for that exact time.
     if (counters.ready > snapshot.state.counters.ready && snapshot.state.hasWaiters) changes.isReady = true
     if (counters.ready === 0 && plan.claims > 0) changes.isReady = false
     // The settings that order the messages have changed, or the queue was removed. The server applies that itself, so

@@ -33,8 +33,8 @@ const VACUUM_EARLY = `WITH (autovacuum_vacuum_scale_factor = 0.01, autovacuum_va
  *
  *   queues        the settings of each queue, as JSON
  *   queue_states  the counters and flags of each queue. Each change inserts a row, and the highest version is current.
- *                 An older row stays as the receipt of its call, until the same writer calls again
- *   messages      the messages and dead letters, and the outcomes of ended messages
+ *                 An older row stays as proof that its write took effect, until the same process writes again
+ *   messages      the messages and dead letters, and the records of finished messages
  *   key_queues    for each key in use: its counts, its round-robin turn, and its first ready message
  *   history       copies of finished messages, for the `history` setting
  *   inbox         enqueues, acks and cancels that were committed without the queue's lock, until a call applies them

@@ -35,10 +35,12 @@ export const OTHERS_MS = 2_000
  * retry, but this much later. So if the other process is gone, the retry is late by this amount.
  */
 export const RETRIER_MS = 20
-/** The longest list of waiters. It keeps the state row small. */
+/**
+ * The maximum length of a queue's list of idle processes (`waiters`). It keeps the queue's row in `queue_states` small.
+ */
 const MAX_WAITERS = 256
 
-/** The process that joined the list of waiters last, and so is the most likely to be alive. */
+/** The process that joined the list of idle processes last, and so is the most likely to be alive. */
 const LAST_WAITER = 's.waiters[cardinality(s.waiters)]'
 
 const ALL_BUT_LAST = 's.waiters[:cardinality(s.waiters) - 1]'

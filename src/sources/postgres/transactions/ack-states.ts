@@ -21,8 +21,8 @@ export interface WrittenAck {
 const COLUMNS = ['queue', 'id', 'token', 'writer', 'xact', 'server_start']
 
 /**
- * Returns the state of each ack. Queries through the transaction `via` if it is given, and otherwise on one of the
- * backend's connections.
+ * Returns for each ack whether its transaction is open, committed or rolled back. The query runs in the transaction
+ * `via` if that is given, and otherwise on one of the backend's connections.
  */
 export async function readStates(
   database: Database,

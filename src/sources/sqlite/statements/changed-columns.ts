@@ -1,8 +1,8 @@
 import type { Statements } from '../database.ts'
 
 /**
- * The maximum number of distinct `UPDATE` statements, since each connection caches them all. Beyond it, a new
- * combination of columns writes the whole row.
+ * The maximum number of distinct `UPDATE` statements to generate, because each connection caches them all. Once it is
+ * reached, an update with a new combination of changed columns writes the whole row instead.
  */
 const MAX_STATEMENTS = 200
 

@@ -78,7 +78,7 @@ export function copyQueueRow(row: Readonly<QueueRow>): QueueRow {
 const FIELDS = Object.keys(copyQueueRow({} as QueueRow))
 export const SELECT_QUEUE = `SELECT ${FIELDS} FROM millrace_queues WHERE name = ?`
 
-/** Updates any field of the row except the last, which is the id. */
+/** Updates the changed columns of a queue's row. The last field, `id`, is left out because it never changes. */
 const COLUMNS = new ChangedColumns('millrace_queues', FIELDS.slice(0, -1), 'id = ?')
 
 /**

@@ -1,7 +1,7 @@
 /** Starts with `delayMs`, and with `ifExists: 'again'`. */
 import type { Run, RunLimits } from 'millrace/workflow'
 import { expect } from 'vitest'
-import { all, type Case, DAY, until, untilQueued, untilStep } from '../../support/workflow/world.ts'
+import { all, type Case, DAY, until, untilQueued, untilStep, wait } from '../../support/workflow/world.ts'
 
 const AGAIN = { id: 'r', ifExists: 'again' } as const
 
@@ -84,6 +84,25 @@ function casesWith(suffix: string, options: RunLimits) {
       await order.cancel('r')
       expect((await order.outcome('r')).state).toBe('cancelled')
       expect((await order.status('r'))?.input).toBe(1)
+      await forgetRuns(order)
+    },
+
+    async 'a value that follows a start reaches its run once, if the wait of the open run has timed out'(world) {
+      const { flow, deploy, forgetRuns } = world
+      const order = flow<number, unknown>(undefined, options)
+      const work = async (run: Run, input: number) =>
+        input === 1
+          ? run.waitFor('go', { timeoutMs: 1_000 }).catch(() => {})
+          : [await run.waitFor('go'), await run.waitFor('go')]
+      await order.start(1, AGAIN)
+      await untilStep(order, 'go').finally(deploy(order, work))
+      await wait(1_100)
+      await order.start(2, AGAIN)
+      expect(await order.send('r', 'go', 'first')).toBe('sent')
+      deploy(order, work)
+      await untilStep(order, 'go#2')
+      expect(await order.send('r', 'go', 'second')).toBe('sent')
+      expect(await order.outcome('r')).toEqual({ state: 'done', result: ['first', 'second'] })
       await forgetRuns(order)
     },
 

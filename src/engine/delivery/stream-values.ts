@@ -10,7 +10,10 @@ import { describeValue, PipelineError } from '../../contract/errors/errors.ts'
 import { HeldClaim } from '../claim/held-claim.ts'
 import { DeliveryHandle } from './delivery.ts'
 
-/** Returns the deliveries in a value of a stream: the value itself, or the members of a batch. */
+/**
+ * Returns the deliveries in a value that a pipeline emits: the value itself if it is a delivery, or its elements if it
+ * is a batch.
+ */
 export function deliveriesOf(value: unknown): readonly DeliveryHandle<unknown>[] {
   if (value instanceof DeliveryHandle) return listOf(value)
   if (!Array.isArray(value)) return []
@@ -58,7 +61,8 @@ export function mapDeliveries<V>(value: V, change: (delivery: DeliveryHandle<unk
 }
 
 /**
- * Marks the deliveries in a stream value as failed with `error`, unless they are already marked. See `Passage.failure`.
+ * Marks a delivery, or each delivery of a batch, as failed with `error`, unless it is already marked. A marked delivery
+ * continues downstream, and fails when it reaches user code. See `Passage.failure`.
  */
 export function withFailure<V>(value: V, error: unknown): V {
   return mapDeliveries(value, (each) => (each.passage.failure ? each : each.with(each.payload, { failure: { error } })))
@@ -79,7 +83,10 @@ function listOf<T>(...items: T[]): T[] {
   return items
 }
 
-/** A stream value and the deliveries in it. It is a class for the same reason that `listOf` avoids a literal. */
+/**
+ * A value that a pipeline emits, and the deliveries in it. It is a class, because V8 may allocate object literals
+ * directly in the old generation, which slows garbage collection.
+ */
 class Delivered<V> {
   readonly value: V
   readonly deliveries: readonly DeliveryHandle<unknown>[]
@@ -91,8 +98,9 @@ class Delivered<V> {
 }
 
 /**
- * Calls `tryDeliver` for one delivery, or for each member of a batch. That releases a message which was cancelled on its way, for example.
- * Returns the value without such deliveries, or `undefined` if none is left. User code must get the value in this tick.
+ * Prepares a delivery or a batch for user code, by calling `tryDeliver` for each delivery. That call releases a message
+ * that must not start, for example because it was cancelled meanwhile. Returns the value without such deliveries, or
+ * `undefined` if none is left. User code must get the value in this tick.
  */
 export function tryDeliverAll<V>(value: V): Delivered<V> | undefined {
   const deliveries = deliveriesOf(value)

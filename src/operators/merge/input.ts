@@ -4,8 +4,8 @@
  *
  * A source sends one claim request to the store at a time, and asks for lanes only between two requests. So it would
  * miss every lane that becomes free during a request, however high its weight. If the merge has weights or priorities
- * (`keepsTurns`), a source with a backlog therefore keeps its position in the round-robin during a request, and lanes
- * that are assigned to it stay free until the response arrives. This file calls such a source *absent*.
+ * (`keepsTurns`), a source with a backlog therefore keeps its position in the round-robin during a request. Lanes that
+ * are assigned to it stay free until the response arrives.
  */
 import type { Timer } from '../../contract/runtime/clock.ts'
 import type { Reader } from '../../engine/async/reader.ts'
@@ -46,7 +46,7 @@ const GUESS_CREDIT_MS = 2_000
 
 /** The round-robin state shared by all inputs with the same priority. */
 export interface Level {
-  /** The `weightedCount` value of the input that was served last. */
+  /** The round-robin position (`weightedCount`) of the source that was served last. */
   weightedCount: number
 }
 
@@ -62,13 +62,13 @@ export class MergeInput implements ClaimThrottle {
   hasEnded = false
   isUnlimited = false
   /**
-   * The input's position in weighted round-robin. Each message adds `1 / weight`. Among inputs of one priority, the
-   * lowest value goes next.
+   * This source's position in the weighted round-robin. Each message adds `1 / weight`. Among sources of one priority,
+   * the one with the lowest value is served next.
    */
   weightedCount: number
   /**
-   * Breaks ties between inputs with the same `weightedCount`. The input with the lower ticket has waited longer,
-   * and goes first.
+   * Breaks ties between sources at the same round-robin position (`weightedCount`). The source with the lower number
+   * has waited longer, and goes first.
    */
   ticket = 0
   /**
@@ -87,8 +87,8 @@ export class MergeInput implements ClaimThrottle {
   /** The claimed messages that have passed the merge, and have not ended yet. */
   readonly #arrived = new Set<HeldClaim>()
   /**
-   * The claim loops for which lanes wait while their claim request is in flight. Each has a timer that ends the wait
-   * after `MAX_LANE_WAIT_MS`.
+   * The consumers for which free concurrency slots are kept while their claim request is in flight. Each has a timer
+   * that ends the reservation after `MAX_LANE_WAIT_MS`.
    */
   readonly #waitTimers = new Map<Claimant, Timer>()
   /** When each consumer sent its last claim request. */
@@ -171,8 +171,8 @@ export class MergeInput implements ClaimThrottle {
     this.#stopWaitTimer(loop)
     if (wanted === 0) this.#takeBack(loop)
     else if (!this.#loops.has(loop)) {
-      // Catch up with the other inputs' `weightedCount`, so that an input cannot save up credit while it has no
-      // messages.
+      // Move this source's round-robin position up to that of the others. Otherwise, after an idle period, it would be
+      // served exclusively until it had caught up.
       this.weightedCount = Math.max(this.weightedCount, this.level.weightedCount)
       this.age.onReady(loop.clock.now())
       this.#loops.set(loop, 0)

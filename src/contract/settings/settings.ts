@@ -4,6 +4,10 @@
  * defaults from here.
  */
 
+/**
+ * The settings of a queue that the store keeps, so that they apply to all processes, such as `maxDeliveries` and
+ * `limits`.
+ */
 export interface SharedSettings {
   readonly codec: string
   readonly maxDeliveries: number

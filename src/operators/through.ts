@@ -62,7 +62,7 @@ import type { DeliveriesBeforeTheHandler } from './transform/transform.ts'
  * and do not read the other row again. The other rows then go to the next generator, in their order. To be sure that a
  * whole group of rows fails, call `fail()` on each of them.
  *
- * **An early `return`** from within the loop releases the held deliveries, and completes the flow.
+ * **An early `return`** from within the loop releases the held deliveries, and completes the pipeline.
  */
 export function through<V extends DeliveriesBeforeTheHandler, R extends DeliveriesBeforeTheHandler>(
   generate: (deliveries: AsyncIterable<V>) => AsyncIterable<R>,

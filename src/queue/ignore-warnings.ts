@@ -8,8 +8,8 @@ import { emitWarning } from '../engine/observe/events.ts'
  * `onOthers`, which defaults to `process.emitWarning`. A source still emits the matching events.
  *
  * A code can have several causes, which the "Warnings" page of the reference lists. To silence only one cause, pass the
- * warning's `kind`, such as `'MILLRACE_ERROR:no-keys'`. `'MILLRACE_STALLED:repeated'` selects all causes of that code
- * except `unsettled` and `dropped`.
+ * warning's `kind`, such as `'MILLRACE_ERROR:no-keys'`. One name stands for several causes:
+ * `'MILLRACE_STALLED:repeated'` silences all causes of `MILLRACE_STALLED` except `unsettled` and `dropped`.
  *
  * A warning about the whole store goes to the backend's oldest open queue, so pass the same callback to all queues of a
  * backend.

@@ -67,7 +67,7 @@ export function testDelivery<T>(payload: T, members: Partial<Omit<Delivery<T>, '
 
 /**
  * Creates a fake `Run`, for unit-testing a workflow function without a store. It calls each `run.do` callback once,
- * skips sleeps, runs no undo, and returns true from `run.changed()`.
+ * skips sleeps, runs no compensation (`run.undo`), and returns true from `run.changed()`.
  *
  * The methods that need an outside result reject with `UnsupportedError`, unless you provide them in `members`: `step`,
  * `map`, `mapSettled`, `waitFor`, `receive` and `restart`. To test retries, undos or replays, run the real workflow on

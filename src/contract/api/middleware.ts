@@ -90,8 +90,8 @@ export interface Middleware {
    * `MiddlewareError`.
    *
    * **Enqueues that are part of an ack.** A forwarded message, a workflow step and a schedule's occurrence are stored
-   * together with an ack. For these, and in `enqueueWithin`, `next` always reports `'enqueued'`, although the store
-   * still drops a duplicate. If you throw after that ack is confirmed, Millrace only warns.
+   * together with an ack. For these, and in `enqueueWithin`, `next` always reports `'enqueued'`, even for a duplicate
+   * that the store then drops. If you throw after that ack is confirmed, Millrace only warns.
    */
   enqueue?(call: EnqueueCall, next: (entries: readonly Entry<unknown>[]) => Promise<Enqueued[]>): Promise<Enqueued[]>
   /**

@@ -44,8 +44,8 @@ export interface RequeueAllOptions<T> {
 }
 
 /**
- * The result of requeuing dead letters with the `from` option: how many were requeued, and which were left behind. A
- * dead letter that a concurrent caller has requeued counts as neither.
+ * The result of requeuing dead letters with the `from` option: how many were requeued, and which were left behind. If a
+ * concurrent call has already requeued a dead letter, this report does not count that dead letter at all.
  */
 export interface RequeueReport {
   readonly requeued: number

@@ -33,8 +33,8 @@ export interface QueueSource<T> extends Flow<Delivery<T>>, AsyncDisposable {
    * Resolves when every message that these consumers have claimed is settled or back in the queue. That includes the
    * messages of consumers that had already ended. It takes at most `drainMs` + `graceMs` + 5 s.
    *
-   * Rejects only for an invalid option. If the store does not confirm a settlement in time, the message is counted in
-   * `abandoned`.
+   * Rejects only for an invalid option. If the store does not confirm the ack or release of a message in time, that
+   * message is counted in the result's `abandoned` field.
    *
    * @example
    * ```ts

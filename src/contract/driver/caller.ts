@@ -7,13 +7,16 @@
  */
 
 /**
- * The part of `AbortSignal` that a driver needs. The engine avoids creating a real signal for each request, because
- * that is slow.
+ * Tells a driver whether the engine is still waiting for a request, so that the driver can drop a request that it has
+ * not sent yet. This is a subset of `AbortSignal`. The engine does not create a real `AbortSignal` for each request,
+ * because that is slow.
  */
 export interface Caller {
   /** Whether the caller has given up. */
   readonly aborted: boolean
-  /** The error with which the driver rejects the unsent request. */
+  /**
+   * Why the caller has given up. If the driver has not sent the request yet, it rejects the request with this error.
+   */
   readonly reason: unknown
 }
 

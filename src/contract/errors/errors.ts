@@ -172,7 +172,8 @@ export function describeFullQueue(
 export class NotEmptyError extends MillraceError {
   readonly queue: string
   /**
-   * Whether the messages or runs arrived during the removal. If so, `force` does not help: stop the producers first.
+   * `true` if the messages or runs that prevented the removal arrived while `remove()` was running. The `force` option
+   * does not help in that case: stop the producers first.
    */
   readonly isInUse: boolean
   readonly code = 'ERR_MILLRACE_NOT_EMPTY'
@@ -290,8 +291,8 @@ export class StoreVersionError extends MillraceError {
 }
 
 /**
- * Millrace retried a request, but the backend had already discarded its response to the first try. The backend did not
- * execute the request again.
+ * Millrace repeated a request because its response was lost, but the backend had already deleted its saved response to
+ * the first try. The backend did not execute the request again, so the result of the first try is unknown.
  */
 export class TokenExpiredError extends MillraceError {
   readonly code = 'ERR_MILLRACE_TOKEN_EXPIRED'

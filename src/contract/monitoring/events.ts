@@ -26,7 +26,10 @@ export interface Summary extends Released {
   readonly lost: number
 }
 
-/** What a sink such as `runWorker` or `drain` resolves to. */
+/**
+ * The result of a function that runs a pipeline, such as `runWorker` or `drain`: counts of the processed messages, and
+ * whether the pipeline was shut down.
+ */
 export interface SinkSummary extends Summary {
   /**
    * `true` if an `AbortSignal`, a process signal such as SIGTERM, or `source.stop()` has shut down the pipeline or one
@@ -77,8 +80,8 @@ export interface Failure {
    *
    * | what has failed | `payload` |
    * |---|---|
-   * | a step downstream of `mapPayload` | the original payload, not the result of that stage |
-   * | a part of a split message | the payload of the whole message. `part` has the index |
+   * | a step downstream of `mapPayload` | the original payload, not the result of `mapPayload` |
+   * | one item of a message that `flatMapPayload` has split | the payload of the whole message. `part` has the item's index |
    * | a batch | the payload of the one message that `id` names |
    * | a workflow run, a schedule, or a message that a broker delivers after its last attempt | `undefined` |
    *
@@ -114,8 +117,8 @@ export interface Failure {
 }
 
 /**
- * A `Failure` with a typed `payload`. `queue.work` and `queue.runWorker` infer the type. With a pipeline, the sink
- * cannot infer it, so annotate the parameter of `onFailure`.
+ * A `Failure` with a typed `payload`. `queue.work` and `queue.runWorker` infer the type. If you pass a pipeline to
+ * `runWorker`, the type cannot be inferred, so annotate the parameter of `onFailure`.
  *
  * @example
  * ```ts

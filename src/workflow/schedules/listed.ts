@@ -25,7 +25,9 @@ export interface ListedSchedule {
    * is left before `endAt`.
    */
   readonly nextAt: number
-  /** Why a worker could not send the next occurrence, for example because the queue is full. */
+  /**
+   * Why a worker could not send the message for the schedule's next occurrence, for example because the queue is full.
+   */
   readonly lastError: string | undefined
   /**
    * Present if the schedule has `overlap: 'skip'`, and skipped its last occurrence because its previous message or run

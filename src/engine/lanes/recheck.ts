@@ -29,7 +29,8 @@ export class Recheck {
     void abortWhenOver(claims, over)
     const refused = [...new Set(claims.map(({ queue }) => queue))].map((queue) => {
       const ofQueue = claims.filter((held) => held.queue === queue)
-      // If the store fails, refuse all its messages, because it would not grant a new claim either.
+      // If the store cannot be asked, release all waiting messages of this queue, because the store would not grant a
+      // new claim either.
       return this.#findRefusedBy(queue, ofQueue, over.signal).catch(() => ofQueue)
     })
     return new Set((await Promise.all(refused).finally(() => claims.splice(0))).flat())

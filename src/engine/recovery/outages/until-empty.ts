@@ -49,8 +49,8 @@ export class UntilEmpty {
 }
 
 /**
- * How long the source stays open for failing messages without a key. With eight lanes, that is 3 s for 20 messages, 20
- * s for 40, and 12 minutes for 200.
+ * How long a source with `until: 'empty'` stays open for failing messages without a key. With a concurrency of 8, that
+ * is 3 s for 20 messages, 20 s for 40, and 12 minutes for 200.
  */
 function patienceMs(messages: number, lanes: number): number {
   const longestMs = Math.max(FIRST_WAIT_MS, MAX_PROBE_WAIT_MS / lanes)

@@ -13,9 +13,9 @@ export interface OutlastOutagesOptions {
    * Returns `true` for additional errors that may indicate an outage, such as a full disk. Must be synchronous. If you
    * are sure that the service is down, throw an `Outage` instead.
    *
-   * Millrace treats a matching error like a timeout: a message that keeps failing while others succeed still uses up
-   * its attempts. There is one difference. If `retry.attempts` is set, a timeout normally uses an attempt, but a
-   * matching error still lets the message wait without using an attempt.
+   * While other messages fail too, a message with a matching error waits for the service without using an attempt. That
+   * holds even if `retry.attempts` is set, under which an ordinary timeout uses an attempt. If a message keeps failing
+   * while other messages succeed, its failures count as attempts.
    */
   readonly when?: (error: unknown) => boolean
   /**

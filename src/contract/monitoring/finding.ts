@@ -148,7 +148,8 @@ export type RemedyAction =
       readonly keepPause?: true
       readonly pausesTotal?: number
       /**
-       * How many pauses are in effect now. By contrast, `pausesTotal` counts all pauses since the queue was created.
+       * The number of paused keys, plus 1 if the whole queue is paused. With `pausesTotal`, which counts all pauses
+       * since the queue was created, it lets a tool detect that someone has paused or resumed in the meantime.
        */
       readonly pausedCount?: number
     }

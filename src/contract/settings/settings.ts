@@ -57,7 +57,7 @@ export interface Override {
 
 /** How many finished messages a queue keeps, and for how long. When any limit is reached, the oldest message is deleted. */
 export interface HistoryLimits {
-  /** How long a message is kept after its end, in milliseconds. Default 7 days. */
+  /** How long the history keeps a message after the message has left the queue, in milliseconds. Default 7 days. */
   readonly keepMs: number
   /** How many messages are kept. Default 100,000. */
   readonly maxMessages: number

@@ -52,6 +52,7 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   endedRetries: number
 }
 
+/** The names of all counters. Append new ones: the base schema of SQLite has the columns before `followUpsDueAt`. */
 export const COUNTERS: readonly (keyof Counters)[] = [
   ...TOTALS,
   ...(['ready', 'delayed', 'claimed', 'dead', 'bytes', 'readyBytes'] as const),

@@ -22,8 +22,8 @@ import type { QueueStore } from './queue-store.ts'
 import { waitsForNextRound } from './urgent-keys.ts'
 
 /**
- * The maximum number of messages that `blockerOf` scans. It has to scan, because no store indexes claimed or delayed
- * messages by key.
+ * The maximum number of messages that `blockerOf` scans. It has to scan, because not every store indexes claimed and
+ * delayed messages by key.
  */
 export const MAX_SEARCHED = 1_000
 export function findPauses({ isPaused, gate, keyQueues, now }: QueueStore, keys: readonly string[]): Pauses {

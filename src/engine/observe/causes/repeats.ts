@@ -16,8 +16,8 @@ export const REPEATS = {
       `${released(id)} The message was split into parts (as by flatMapPayload). Its ${count} finished parts will ` +
       'run again. To keep them, ' +
       (hasCursors
-        ? 'pass { resumable: true } to the operator that splits it, and store no results of the parts (as ' +
-          'storeResult does).'
+        ? 'pass { resumable: true } to the operator that splits it, and do not use storeResult ' +
+          'or another sink that stores the results of the parts.'
         : 'forward the message with toQueue() to a store that supports cursors, and split it there with { resumable: true }.'),
   },
   /** Shutdowns keep aborting a long job that saves no cursor, so the job restarts from the beginning each time. */
@@ -57,8 +57,8 @@ export const REPEATS = {
     code: 'MILLRACE_STALLED',
     text: ({ id, count }: OfMessage & { count: number }) =>
       `${released(id)} The work before its handler (such as a stage or an async filter) has already run ${count} ` +
-      'times. If it is waiting for a rate limit, throw new RetryAfter(wait, { inPlace: true }). The worker then ' +
-      'keeps the message and calls only the handler again.',
+      'times. If the handler is waiting for a rate limit, throw new RetryAfter(wait, { inPlace: true }). The worker ' +
+      'then keeps the message and calls only the handler again.',
   },
   /**
    * A message has passed a stage, and has then waited in the worker for a limit or a concurrency slot until

@@ -3,7 +3,7 @@
  * released. `driver.ts` routes its releases through this class while all consumers are shutting down.
  *
  * The engine releases the buffered messages first, and the older in-flight ones last, which would reorder them. So the
- * releases are collected on the shelf (`shelf.ts`) until the pipeline is empty, and are then sent to the broker oldest
+ * releases are collected in memory (`shelf.ts`) until the pipeline is empty, and are then sent to the broker oldest
  * first. The messages that the adapter has prefetched are the newest, so the adapter releases them last.
  */
 import type { Clock, Timer } from '../contract/runtime/clock.ts'

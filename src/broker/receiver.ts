@@ -1,12 +1,13 @@
 /**
- * Gets the messages for each claim request that `driver.ts` receives from the engine. It first takes the due messages
- * that are kept locally (`shelf.ts`), and otherwise calls the adapter's `receive()`.
+ * Gets the messages for each claim request that `driver.ts` receives from the engine. It prefers messages that were
+ * kept in memory to wait (`shelf.ts`) and are now due. Otherwise it calls the adapter's `receive()`.
  *
  *     busy ──a receive finds nothing──▶ idle ──a message arrives──▶ busy
  *
  * While busy, it asks for as many messages as were requested, without waiting. While idle, it long-polls for one
- * message, so that other sources can use the concurrency slots meanwhile. If a shelved message becomes due during that
- * poll, the poll continues in the background, and puts its message on the shelf.
+ * message, so that other sources can use the concurrency slots meanwhile. If a message in memory becomes due during
+ * that poll, the engine gets that message. The poll continues in the background, and its result is kept in memory for a
+ * later request.
  */
 
 import type { ClaimRequest } from '../contract/driver/driver.ts'

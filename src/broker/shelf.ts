@@ -5,9 +5,9 @@
  *
  *     waiting ──its delay elapses──▶ due ──take──▶ claimed by the engine again
  *
- * A due message also waits while its key is in a cooldown, and keeps its position meanwhile.
+ * A due message also waits while its key is paused by a `RetryAfter`, and keeps its position meanwhile.
  *
- * The shelf extends the leases of its messages. It also gives up a message at a shutdown, when its lease is lost, and
+ * The shelf extends the leases of its messages. It stops holding a message at a shutdown, when its lease is lost, and
  * when it has been due for minutes without being taken.
  */
 import type { Clock, Timer } from '../contract/runtime/clock.ts'

@@ -1,6 +1,6 @@
 /**
- * Implements `millrace dead --from --purge`, which deletes dead letters that were routed to another queue. It opens
- * only that other queue, because the original queue may have been removed.
+ * Implements `millrace dead --from --purge`, which deletes dead letters that `deadLetter({ to })` has moved to another
+ * queue. It opens only that other queue, because the original queue may have been removed.
  */
 import { shellWord } from '../contract/text/safe-text.ts'
 import type { Choice } from '../diagnosis/matching.ts'

@@ -1,6 +1,7 @@
 /**
- * Formats the dead letters that `deadLetter({ to })` has routed, for `millrace dead` and `millrace purge`. It covers
- * those that left a queue (their "home"), and those that the queue holds (as their "holder").
+ * Formats the dead letters that `deadLetter({ to })` has moved from one queue to another, for `millrace dead` and
+ * `millrace purge`. For a given queue, it covers both directions: dead letters that failed in that queue (their
+ * "home"), and dead letters that were moved into it (their "holder").
  */
 import { shellWord } from '../contract/text/safe-text.ts'
 import { payloadWarnings } from '../diagnosis/dead/advice.ts'

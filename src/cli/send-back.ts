@@ -1,4 +1,7 @@
-/** Implements `millrace retry --from`, which sends routed dead letters back to the queue in which they failed. */
+/**
+ * Implements `millrace retry --from`, which takes dead letters that `deadLetter({ to })` has moved to another queue,
+ * and returns them to the queue in which they failed.
+ */
 import { abortable } from 'abort-controller-x'
 import { printable, shellWord } from '../contract/text/safe-text.ts'
 import type { Choice } from '../diagnosis/matching.ts'

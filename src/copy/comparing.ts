@@ -2,8 +2,9 @@
  * Compares the messages of one queue in two stores, a page at a time. `copyStore` uses it to check the target before a
  * copy, and to verify the result afterwards.
  *
- * The copy itself does not process due delays, leases or expiries, but `millrace status` or a dashboard can trigger
- * that on either side. So two messages also count as equal if the passage of time alone explains their difference.
+ * A store applies due delays, expired leases and expiries when a queue is accessed. The copy does not trigger that, but
+ * `millrace status` or a dashboard can, in either store. So two messages also count as equal if the passage of time
+ * alone explains their difference.
  */
 import { hash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'

@@ -1,7 +1,7 @@
 /**
- * Merges findings that have the same root cause into one banner, for display in the CLI and the dashboard. The API and
- * the metrics keep the findings separate, because an alert may match any code. The dashboard's browser bundle includes
- * this file, so it imports only types.
+ * Merges findings (diagnosed problems) that have the same root cause into one banner, for display in the CLI and the
+ * dashboard. The API and the metrics keep the findings separate, because a user's alert rule may look for the code of
+ * any one finding. The dashboard's browser bundle includes this file, so it imports only types.
  */
 import type { Finding } from '../contract/monitoring/finding.ts'
 

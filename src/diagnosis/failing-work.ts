@@ -1,10 +1,11 @@
 /**
- * Decides how severe it is that work fails and waits for retries. The same rule serves the messages of a queue, and the
- * `run.do` and `run.step` calls of a workflow.
+ * Chooses the severity with which the diagnosis reports failed work that is waiting for retries. The same rule serves
+ * the messages of a queue, and the `run.do` and `run.step` calls of a workflow.
  *
- * It is a warning if most recent calls failed, or if more items keep failing than succeed per minute. It is a note if
- * fewer keep failing, or if a bug has occurred with no success since. Other first or second failures are not reported,
- * however many there are. Decision 0082 gives the reasons.
+ * The severity is `warning` if most recent calls have failed, or if the messages or steps that fail repeatedly
+ * outnumber the successes per minute. It is `note` if fewer of them fail repeatedly, or if an error looks like a
+ * programming bug and no recent call has succeeded. Otherwise, work that has failed only once or twice is not reported.
+ * Decision 0082 gives the reasons.
  */
 import type { Severity } from '../contract/monitoring/finding.ts'
 import type { LatestWork } from '../contract/monitoring/report.ts'

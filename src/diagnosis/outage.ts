@@ -2,8 +2,8 @@
  * Detects messages that wait for a service outage to end, and provides the sentences and the advice about them. The
  * findings and the advice on a single message share these texts.
  *
- * `outlastOutages` writes a line into the log of each such message. That line outlives the wait, so the message's state
- * must confirm it.
+ * `outlastOutages` writes a line into the log of each such message. The line remains after the outage is over, so this
+ * file also checks the message's current state.
  */
 
 import type { ExpectedState, QueueStats, StoredMessage } from '../contract/driver/driver.ts'

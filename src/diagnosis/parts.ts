@@ -1,6 +1,6 @@
 /**
- * Describes the progress of a message that is split into parts. The CLI, the dashboard and the findings share this
- * text.
+ * Describes the progress of a message that an operator such as `flatMapPayload` has split into *parts*, for example one
+ * for each row of a file. The CLI, the dashboard and the findings share this text.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { partsIn } from '../engine/store/stored-cursor.ts'

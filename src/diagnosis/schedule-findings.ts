@@ -1,6 +1,6 @@
 /**
- * Reports a set of schedules that no process runs `schedules.runWorker()` for. `millrace status` and the metrics call
- * it, because otherwise only the list of schedules would show that problem.
+ * Reports that schedules will not fire, because no process is running `schedules.runWorker()` for them.
+ * `millrace status` and the metrics call it, because otherwise only the list of schedules would show that problem.
  */
 import type { Backend } from '../contract/driver/driver.ts'
 import type { Finding } from '../contract/monitoring/finding.ts'

@@ -2,8 +2,9 @@
  * Compares the reports of individual workers, to find workers whose calls all fail while the others succeed.
  * `pipelines.ts` calls it.
  *
- * Only failures of new messages count. A faster worker may claim all new messages, and leave a healthy worker with only
- * the probe calls for failing keys.
+ * Only failures of new messages count. When a service is down for some keys, a fast worker may claim all new messages,
+ * so that another worker only retries the messages of those keys. All calls of that second worker then fail, although
+ * the worker is healthy.
  */
 import type { StepDetails, StepReport } from '../contract/monitoring/report.ts'
 import { onlyFails } from '../engine/reports/health.ts'

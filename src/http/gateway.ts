@@ -2,8 +2,8 @@
  * The request handling that `serve()` and `dashboard()` share. It creates an `HttpCall` for each request, runs actions,
  * enforces `maxWaiters`, and aborts all requests on close.
  *
- * Each request has one abort signal, which covers both a client disconnect and a server close. The checks run from the
- * cheapest on, and the store is accessed last, so a refused request changes nothing.
+ * Each request has one abort signal, which covers both a client disconnect and a server close. The cheapest checks run
+ * first, and the store is accessed last, so a refused request changes nothing.
  */
 import { EventEmitter } from 'node:events'
 import { abortable } from 'abort-controller-x'

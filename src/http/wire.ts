@@ -1,4 +1,7 @@
-/** The JSON format in which HTTP clients receive messages, and the opaque token with which they settle a claim. */
+/**
+ * The JSON format in which HTTP clients receive messages, and the opaque token with which they later ack, fail or
+ * release a claimed message.
+ */
 
 import { asBuffer, storedJson } from '../contract/codecs/codec.ts'
 import type { Claim } from '../contract/driver/driver.ts'

@@ -2,9 +2,9 @@
  * Records the `process` spans and the consumer metrics for the `openTelemetry()` middleware. Each handler call gets one
  * span.
  *
- * A delivery without a handler, as in a `for await` loop, gets a span from its delivery to its settlement. At delivery,
- * it is not yet known whether a handler will follow. So that span is created only when `contextOf` needs it or at the
- * settlement, with a backdated start time.
+ * A message that no handler processes, as in a `for await` loop, gets a span that lasts from its delivery until it is
+ * acked, failed or released. At the time of delivery, Millrace cannot know whether a handler will be called. So that
+ * span is created later, with a backdated start time: when `contextOf` needs it, or else when the span would end.
  */
 
 import {

@@ -1,6 +1,7 @@
 /**
- * Records the span and the duration of one call of a stage, such as `mapPayload`, for the `openTelemetry()` middleware.
- * The message continues downstream afterwards, so the call is not counted in the per-message metrics.
+ * Records the span and the duration of one call of a *stage* (an operator such as `mapPayload`, which transforms a
+ * message without acking it), for the `openTelemetry()` middleware. The message continues downstream afterwards, so the
+ * call is not counted in the per-message metrics.
  */
 import { type Attributes, context, trace } from '@opentelemetry/api'
 import type { Delivery } from '../contract/api/delivery.ts'

@@ -1,6 +1,7 @@
 /**
- * Runs or dead-letters the retries that a user has confirmed, for `retries.ts`. While the confirmation prompt was open,
- * many of those messages may have failed again and got a new due time. So each message is looked up again by its id.
+ * Acts on messages that are waiting for a retry, after a user has confirmed a list of them: either makes them ready
+ * now, or turns them into dead letters. `retries.ts` calls it. While the confirmation prompt was open, many of those
+ * messages may have failed again and got a new due time. So each message is looked up again by its id.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import { type RetryEnd, type SeenRetry, waitsForRetry } from '../contract/driver/waiting-retries.ts'

@@ -1,6 +1,7 @@
 /**
  * Selects and groups the dead letters of a queue, and then requeues or purges exactly that selection. `millrace dead`
- * uses both phases, and the dashboard uses the grouping. `retries.ts` does the same for retries.
+ * uses all of this file, and the dashboard uses only the grouping. `retries.ts` is the counterpart for messages that
+ * wait for a retry.
  */
 import type { StoredDeadLetter } from '../contract/driver/driver.ts'
 import { ErrorGroups, type Grouping } from '../diagnosis/error-groups.ts'

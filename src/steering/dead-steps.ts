@@ -1,6 +1,6 @@
 /**
- * Counts, requeues or purges dead letters in bounded batches ("steps"), one per HTTP request. The client passes the
- * position from one step to the next, so the server keeps no state.
+ * Counts, requeues or purges dead letters in bounded batches ("steps"), one per HTTP request. The client sends the
+ * position at which one batch has ended with its request for the next batch, so the server keeps no state.
  */
 import type { Page, Paged } from '../contract/driver/driver.ts'
 import { type ErrorFilter, fitsError } from '../diagnosis/matching.ts'

@@ -1,6 +1,7 @@
 /**
- * Selects and groups the messages that wait for a retry, and then runs or dead-letters exactly that selection.
- * `millrace retries` and the dashboard share it. `dead-letters.ts` does the same for dead letters.
+ * Selects and groups the messages that wait for a retry, and then either retries exactly those messages now, or turns
+ * them into dead letters. `millrace retries` and the dashboard share it. `dead-letters.ts` does the same for dead
+ * letters.
  */
 import type { StoredMessage } from '../contract/driver/driver.ts'
 import type { RetryEnd, SeenRetry } from '../contract/driver/waiting-retries.ts'

@@ -1,5 +1,5 @@
 /**
- * Retries the open steps of a running workflow run immediately, by making their messages ready and ending their waits.
+ * Retries the open steps of a running workflow run immediately, instead of letting them wait for their next attempt.
  * The CLI and the dashboard share it.
  *
  * A step that has ended cannot be retried here, because the workflow's function has already used its result.

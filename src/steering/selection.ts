@@ -2,9 +2,9 @@
  * Records which dead letters the user saw in a listing, so that a later requeue or purge affects only those.
  * `dead-letters.ts` uses it.
  *
- * A timestamp cannot identify them, because the clocks of etcd's clients differ. Nor can an id, because a requeued
- * message may be dead-lettered again. So this stores a hash of each dead letter: up to a megabyte in memory, and the
- * rest in a temporary file.
+ * A cut-off time cannot identify those dead letters, because on etcd the timestamps come from the clients' clocks,
+ * which differ. A list of ids cannot either, because a message may be requeued and become a new dead letter under the
+ * same id. So this stores a hash of each dead letter: up to a megabyte in memory, and the rest in a temporary file.
  */
 import { hash, randomUUID } from 'node:crypto'
 import { openSync, readSync, unlinkSync, writeFileSync } from 'node:fs'

@@ -1,6 +1,7 @@
 /**
- * Iterates over the messages of several states, and passes the matching ones to a callback. Its position can be
- * returned to an HTTP client as a cursor. The dashboard's search and the operations on routed dead letters use it.
+ * Iterates over a queue's messages in several states, such as ready and delayed, and passes those that match a filter
+ * to a callback. The iteration can be resumed from a position, which an HTTP client gets as a page token. The
+ * dashboard's search and the operations on dead letters that `deadLetter({ to })` has moved use it.
  */
 import type { MessageState, Scan, Stored } from './scan.ts'
 

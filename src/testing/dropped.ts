@@ -1,5 +1,6 @@
 /**
- * Detects a delivery that a pipeline has dropped without settling it. `cancel-sweep.ts` runs this check once per sweep.
+ * Detects a delivery that a pipeline has dropped without acking, failing or releasing it. `cancelSweep` runs this check
+ * once for each pipeline that it tests.
  *
  * From outside, a dropped delivery looks the same as one that waits in `delay` or `bufferCount`. So a delivery counts
  * as dropped only if neither a long wait nor many more messages get it settled, and the pipeline then completes without

@@ -1,5 +1,5 @@
 /**
- * Decides in which frame the virtual clock of a marble test stops. `virtual-time.ts` consults it.
+ * Decides in which frame (virtual millisecond) the virtual clock of a marble test stops. `virtual-time.ts` consults it.
  *
  * RxJS's `TestScheduler` runs until nothing is scheduled. That does not work here, because Millrace's housekeeping
  * timers ("upkeep") never end: for example, the lease of a hanging handler is renewed forever.

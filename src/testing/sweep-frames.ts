@@ -1,10 +1,11 @@
 /**
- * Chooses the frames in which `cancelSweep` (`cancel-sweep.ts`) triggers a shutdown. It uses bisection to skip frames
- * in which a shutdown would behave the same as in its neighbours.
+ * Chooses the frames (virtual milliseconds) in which `cancelSweep` (`cancel-sweep.ts`) triggers a shutdown. It uses
+ * bisection to skip frames in which a shutdown would behave the same as in its neighbours.
  *
- * Compare the shutdowns in two frames. Suppose that the same timers fire in the same order in both runs, each either in
- * a fixed frame or at a fixed distance from the shutdown. Then no timer overtakes another for any shutdown in between,
- * so those frames can be skipped. Otherwise the sweep also tests the middle frame, and examines both halves.
+ * It compares two runs that were shut down in different frames. The runs are alike if the same timers fire in the same
+ * order, and each timer fires either in the same frame or equally long after the shutdown. A shutdown in any frame
+ * between the two would then give that order too, so those frames are skipped. If the runs differ, the middle frame is
+ * tested, and both halves are examined in the same way.
  */
 import { VirtualTime } from './virtual-time.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Filters the warnings that `cancelSweep` prints. A sweep runs the same scenario hundreds of times, and each run would
- * otherwise repeat the same warnings.
+ * Filters the warnings that `cancelSweep` prints. `cancelSweep` runs the same scenario hundreds of times, and each run
+ * would otherwise repeat the same warnings.
  */
 import type { MillraceWarning } from '../contract/monitoring/events.ts'
 import { emitWarning } from '../engine/observe/events.ts'

@@ -1,6 +1,7 @@
 /**
- * Tracks all sources in one run of `cancelSweep`: the source that the sweep passes to the scenario (`given`), and any
- * that the scenario opens itself. `cancel-sweep.ts` uses it to observe their events, and to stop them all.
+ * Tracks all message sources in one execution of the pipeline that `cancelSweep` tests: the source that `cancelSweep`
+ * passes to the user's callback (`given`), and any that the callback opens itself. `cancel-sweep.ts` uses it to observe
+ * their events, and to stop them all.
  */
 
 import { Subject } from 'rxjs'

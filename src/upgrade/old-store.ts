@@ -3,7 +3,8 @@
  * that have since become reserved.
  *
  * Queue names that start with `@topic/` and ids that start with `@request/` are now reserved. An old message with such
- * a name blocks the upgrade. An old outcome with such an id is dropped, because no API call could read it.
+ * a name blocks the upgrade. The stored result of a finished message with such an id is dropped, because no API call
+ * could read it.
  */
 import { BackendError, describeValue } from '../contract/errors/errors.ts'
 import { topicOf } from '../contract/reserved/names.ts'

@@ -1,12 +1,14 @@
 /**
- * The part of a workflow worker that lets queued runs begin. `worker.ts` starts one `RunAdmission` for each worker.
+ * Lets workflow runs begin that are waiting because of a concurrency or rate limit. `worker.ts` starts one
+ * `RunAdmission` for each worker.
  *
- * Each queued run has a *ticket* in a second queue (see `turns.ts`). The worker claims the next ticket, and sends the
- * run an *offer*: a message with which the run can keep that claim as its concurrency slot.
+ * Each such run has a message, its *ticket*, in a second queue that enforces the limits (see `turns.ts`). A claim on
+ * that ticket counts as one concurrency slot. The worker claims the next ticket, and sends the run a message (an
+ * *offer*) that lets the run take over the claim.
  *
- * A worker makes offers only while it has capacity for `run.do` callbacks, because otherwise a whole backlog would
- * begin at once. When the worker is full, it still considers one ticket each time that it wakes a waiting run. That
- * gives queued runs of other keys their share of the round-robin.
+ * A worker sends offers only while it can run more `run.do` callbacks, because otherwise a whole backlog would begin at
+ * once. A full worker makes one exception: whenever it resumes a run that was waiting for its capacity, it also
+ * considers one ticket. That way, runs that have begun cannot starve the queued runs of other keys.
  */
 
 import { abortable } from 'abort-controller-x'

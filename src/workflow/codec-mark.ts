@@ -1,9 +1,9 @@
 /**
- * Stores the name of a workflow's codec in the settings of its queue, and checks that name whenever a run is started.
- * The check keeps a process that lacks the codec, which may encrypt, from storing an input as readable text.
+ * Stores the name of a workflow's codec in the settings of its queue, and checks that name whenever a run is started. A
+ * codec may encrypt, so without the check a process that lacks the codec could store a run's input as plain text.
  *
- * The name has its own field, `valueCodec`. The queue's `codec` setting cannot hold it, because the records themselves
- * are JSON.
+ * The name is stored in the setting `valueCodec`. The queue's usual `codec` setting cannot be used, because the queue's
+ * messages are always JSON, and only the user's values inside them use the codec.
  */
 import { ownCodec } from '../contract/codecs/codec.ts'
 import type { SharedSettings } from '../contract/driver/driver.ts'

@@ -1,6 +1,7 @@
 /**
- * Implements `workflow.setKeyLimits()`, `keyLimits()` and `listKeyLimits()`. A workflow's limits are enforced by its
- * ticket queue (see `turns.ts`), so these functions delegate to the key limits of that queue.
+ * Implements `workflow.setKeyLimits()`, `keyLimits()` and `listKeyLimits()`. A workflow enforces its limits through a
+ * second queue, in which each run must get a message claimed before it can work (see `turns.ts`). So these functions
+ * delegate to the key limits of that queue.
  */
 import type { KeyLimits, KeyLimitsEntry } from '../contract/driver/driver.ts'
 import { InvalidOptionError } from '../contract/errors/errors.ts'

@@ -1,6 +1,7 @@
 /**
- * Creates a separate `Puller` for each consumer of an SQS or JetStream adapter, and stops it when that consumer's
- * signal aborts. Several sources may share one adapter, and each has its own lease duration and its own shutdown.
+ * Creates a separate `Puller` (the object that requests messages from the broker) for each consumer of an SQS or
+ * JetStream adapter, and stops it when that consumer's signal aborts. Several sources may share one adapter, and each
+ * has its own lease duration and its own shutdown.
  */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { ReceiveTerms } from '../broker.ts'

@@ -2,10 +2,10 @@
  * Requeues many messages so that a quorum queue keeps their order. `subscription.ts` uses it during a shutdown, and
  * when a paused pipeline returns its prefetched messages.
  *
- * When about 32 settlements from one channel are in transit to a quorum queue, RabbitMQ groups any further ones by
- * subscription, which reorders them. Each fetched message counts as its own subscription. AMQP does not confirm a
- * requeue. So the messages are sent in small groups, and the queue's length is polled to see when each group has
- * arrived.
+ * When about 32 acks or requeues from one channel are in transit to a quorum queue, RabbitMQ groups any further ones by
+ * subscription, which reorders them. A message that was fetched with `basic.get` counts as a subscription of its own.
+ * AMQP does not confirm a requeue. So the messages are sent in small groups, and the queue's length is polled to see
+ * when each group has arrived.
  */
 import { REAL_CLOCK as clock, sleep, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { Arrived } from './channel.ts'

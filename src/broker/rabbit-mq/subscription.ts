@@ -1,11 +1,12 @@
 /**
  * Receives messages from one RabbitMQ queue, and buffers them until `rabbit-mq.ts` takes them for a `receive()`. It
  * stays subscribed from the adapter's first `receive()` until its last consumer shuts down. Any gap could delete an
- * auto-delete queue, or hand a single-active-consumer queue to a standby.
+ * auto-delete queue, or make a single-active-consumer queue switch to another consumer.
  *
  * While the prefetch is full and cannot grow, further messages are fetched one by one with `basic.get`. That uses a
- * second channel, because some queues refuse a fetch by closing the channel. There is no order between two channels, so
- * settlements are held back during a fetch, to prevent a push.
+ * second channel, because some queues refuse a fetch by closing the channel. Messages on two channels can overtake each
+ * other. So acks and requeues are delayed during a fetch, because they would free prefetch capacity, and RabbitMQ would
+ * push a message on the first channel.
  */
 import { REAL_CLOCK as clock, waitAtMost } from '../../contract/runtime/clock.ts'
 import type { ReceiveTerms } from '../broker.ts'

@@ -1,6 +1,6 @@
 /**
  * Keeps the order within each SQS FIFO group when `fifoBatch` lets one request return several messages of a group. Only
- * the first message of a group (its *head*) runs, and the others (its *followers*) wait in a `Group`. `sqs.ts` routes
+ * the first message of a group (its *head*) runs, and the others (its *followers*) wait in memory. `sqs.ts` routes
  * `ack`, `release` and `extend` through this class, which applies them to the followers too:
  *
  *     the head is deleted, or its last delivery ends       the first follower becomes the head

@@ -1,10 +1,12 @@
 /**
- * Predicts whether the next message from an SQS FIFO queue is likely to fail. `puller.ts` then requests a single
- * message despite `fifoBatch`. When a message fails, the later messages of its group that came with it are released
- * too. SQS counts a receive for each, so they would use up their deliveries without ever running.
+ * Predicts whether the next message from an SQS FIFO queue is likely to fail. If so, `puller.ts` requests a single
+ * message, even if the `fifoBatch` option allows more. The reason is that when a message fails, the later messages of
+ * its FIFO group that were received with it must be released too. SQS counts a delivery for each of them, so they would
+ * use up their deliveries without ever running.
  *
- * A request cannot exclude a group, and single messages need ten times as many requests. So one failure among successes
- * does not turn batching off.
+ * A request cannot exclude one FIFO group, so batching can only be turned off for the whole queue, which needs ten
+ * times as many requests. Batching therefore resumes after the next ack, unless a redelivered message is about to
+ * return.
  */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'
 import type { Message } from '../pull/intake.ts'

@@ -1,5 +1,6 @@
 /**
- * The subcommand failed-inputs: shows the failed inputs of a step, grouped by error and page by page.
+ * The subcommand `failed-inputs`: shows the inputs for which a step of a workflow run has failed, one page at a time,
+ * and groups the failures by error.
  */
 import type { Command } from 'commander'
 import { quoted } from '../../diagnosis/advice.ts'

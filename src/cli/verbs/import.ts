@@ -1,9 +1,9 @@
 /**
  * Enqueues JSON Lines in order, one batch at a time, for `millrace enqueue`.
  *
- * Each batch is atomic, so a stopped import has stored exactly the lines before one line number. Only a store outage
- * leaves a batch in doubt. Each line has its own message id, so a second import with the same ids skips the lines that
- * are already stored.
+ * Each batch is atomic, so a stopped import has stored exactly the lines before one line number. Only after a store
+ * outage can it be unknown whether a batch was stored. Each line has its own message id, so a second import with the
+ * same ids skips the lines that are already stored.
  */
 import { randomUUID } from 'node:crypto'
 import { addAbortSignal, type Readable } from 'node:stream'

@@ -1,5 +1,6 @@
 /**
- * The subcommand that shows a shared `rateLimit`, and ends its cooldown.
+ * The subcommand `limit`: shows the state of a `rateLimit` that several processes share, and can end a timed pause (a
+ * cooldown) of that limit early.
  */
 import type { Command } from 'commander'
 import { shellWord } from '../../contract/text/safe-text.ts'

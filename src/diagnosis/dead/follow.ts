@@ -1,6 +1,7 @@
 /**
- * Finds the routed dead letters that left a queue or are stored in it, for CLI subcommands such as `dead` and `why`.
- * This is expensive, because it reads every queue of the store that holds routed dead letters (a "holder") in full.
+ * Finds the dead letters that `deadLetter({ to })` has moved out of a given queue or into it, for CLI subcommands such
+ * as `dead` and `why`. This is expensive, because it reads all messages of every queue that holds such dead letters (a
+ * "holder").
  */
 import type { Backend } from '../../contract/driver/driver.ts'
 import { type OpenQueue, openQueueOf } from '../../engine/store/open-queue.ts'

@@ -1,6 +1,7 @@
 /**
- * Groups the routed dead letters in one queue by the queue in which they failed (their "home"), and then by error. Rows
- * that a split set aside are grouped separately. The CLI and the dashboard's `dead-groups` route use it.
+ * Groups the dead letters that `deadLetter({ to })` has moved into one queue: first by the queue in which they failed
+ * (their "home"), and then by error. Failed rows of a message that an operator such as `flatMapPayload` has split are
+ * grouped apart from whole messages. The CLI and the dashboard's `dead-groups` route use it.
  */
 import type { Origin } from '../../contract/reserved/origin.ts'
 import { ErrorGroups, type Grouping } from '../error-groups.ts'

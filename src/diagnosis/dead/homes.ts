@@ -1,6 +1,6 @@
 /**
- * Adds a `failing` finding to a queue that looks healthy because `deadLetter({ to })` moves its dead letters to another
- * queue (a "holder").
+ * Reports the problem `failing` for a queue that looks healthy because `deadLetter({ to })` moves its dead letters to
+ * another queue (a "holder").
  *
  * Only the CLI, the dashboard and its metrics use this, because they read all queues of a store. `diagnose()` reads
  * only its own queue, so it cannot report this finding.

@@ -1,10 +1,11 @@
 /**
- * Counts the routed dead letters in one queue incrementally, so that `census.ts` does not have to reread the whole
- * queue at each poll.
+ * Updates the count of the dead letters that `deadLetter({ to })` has moved into one queue, so that `census.ts` does
+ * not have to reread the whole queue at each poll.
  *
- * Messages normally leave a list at its front, and arrive at the end of their priority. So a recount rereads only the
- * pages at those positions, and reuses the cached counts of the others. Each read stops at the first message of a
- * cached page. If the total then matches the queue's counters, no message has left a cached page.
+ * The queue's listing is divided into pages, and each page's count is cached. Messages normally leave at the front of
+ * the listing, and arrive behind the other messages of their priority. So only those positions are reread, each up to
+ * the first message of a cached page. If the new total matches the queue's own counters, the cached pages are taken to
+ * be unchanged.
  */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { QueueStats } from '../../contract/driver/driver.ts'

@@ -1,6 +1,7 @@
 /**
- * Summarises the routed dead letters among messages that have been read: how many came from each source queue (their
- * "home"), and their latest errors. `evidence.ts` uses it for a sample, and `recount.ts` for a whole queue.
+ * Summarises the dead letters that `deadLetter({ to })` has moved into a queue. Given some messages of that queue, it
+ * counts how many came from each original queue (their "home"), and keeps their latest errors. `evidence.ts` uses it
+ * for a sample, and `recount.ts` for a whole queue.
  */
 import type { Paged, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'
 import { type Origin, originOf } from '../../contract/reserved/origin.ts'

@@ -1,6 +1,7 @@
 /**
- * The diagnosis rules for a queue with waiting messages. `backlog` reports `no-consumer`, `falling-behind` or
- * `catching-up`. `standstill` is the fallback for an old backlog that no other rule explains. `findings.ts` calls both.
+ * The diagnosis rules for a queue with waiting messages. The function `backlog` reports the finding `no-consumer`,
+ * `falling-behind` or `catching-up`. The function `standstill` reports messages that have waited for a long time, if no
+ * other rule explains why. `findings.ts` calls both.
  */
 import type { Finding } from '../../contract/monitoring/finding.ts'
 import type { Sample } from '../evidence.ts'

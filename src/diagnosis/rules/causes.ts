@@ -1,6 +1,7 @@
 /**
- * Links findings that have the same root cause, so that the CLI and the dashboard can show them as one banner. Each
- * symptom gets a `partOf` field with the code of the finding that has the fix. `findings.ts` calls it last.
+ * Links findings (diagnosed problems) that have the same root cause, so that the CLI and the dashboard can show them as
+ * one banner. A finding that is only a symptom gets a `partOf` field, which contains the code of the finding that
+ * describes the cause and its fix. `findings.ts` calls it last.
  */
 import type { Finding, FindingCode } from '../../contract/monitoring/finding.ts'
 import { findBlocker } from './blocker.ts'

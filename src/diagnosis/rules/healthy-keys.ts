@@ -1,7 +1,8 @@
 /**
- * Rewrites the facts of a queue so that the backlog of failing or cooling-down keys counts as delayed instead of ready.
- * That backlog grows however many workers there are, so it would fake an overload or hide a real one. `findings.ts` and
- * `load.ts` apply it before they judge a backlog.
+ * Adjusts a queue's counters for the diagnosis, so that some ready messages count as delayed: those whose key is
+ * waiting for a service outage to end, or is paused by a `RetryAfter`. More workers would not process these messages.
+ * Counting them as backlog could suggest an overload that does not exist, or hide a real one. `findings.ts` and
+ * `load.ts` make this adjustment before they judge a backlog.
  */
 import type { Sample } from '../evidence.ts'
 import { trendOf } from '../trend.ts'

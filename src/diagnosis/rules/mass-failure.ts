@@ -1,7 +1,7 @@
 /**
- * Decides whether nearly all calls fail and use up attempts, as after an expired API key or a bad deploy. That looks
- * the same as a flood of bad messages, so the rules in `failing.ts` raise an alarm and leave the decision to an
- * operator.
+ * Decides whether nearly all calls fail and use up attempts, as after an expired API key or a bad deploy. Millrace
+ * cannot distinguish that from a flood of bad messages. So the rules in `failing.ts` only raise an alarm, and a person
+ * must decide what to do.
  */
 import type { QueueStats } from '../../contract/driver/driver.ts'
 import { type Counts, healthOf } from '../../engine/reports/health.ts'

@@ -1,6 +1,7 @@
 /**
- * The diagnosis rules that report `failing` when messages wait for a service outage to end. `outageOfAll` covers a step
- * in which no call succeeds, and `outageOfSome` covers single keys or messages. `findings.ts` calls both.
+ * The diagnosis rules that report `failing` when messages wait for a service outage to end. `outageOfAll` applies when
+ * every call of a handler or an operator fails, and `outageOfSome` when only some keys or messages are affected.
+ * `findings.ts` calls both.
  */
 
 import type { Finding } from '../../contract/monitoring/finding.ts'

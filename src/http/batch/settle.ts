@@ -1,6 +1,7 @@
 /**
- * Builds the batch versions of `ack`, `fail`, `release` and `extend`. Each message runs the single action, and gets its
- * own result or error. The engine combines the settlements of one tick into one store call.
+ * Builds the batch versions of `ack`, `fail`, `release` and `extend`. The ordinary action is called once for each
+ * message, so each message gets its own result or error. That is still efficient, because the engine combines all acks
+ * and releases from one tick of the event loop into one store call.
  */
 import { abortable } from 'abort-controller-x'
 import { requireClaimed } from '../claims.ts'

@@ -1,6 +1,6 @@
 /**
- * Splits a JSON request body into its members for `arguments.ts`. The values stay JSON text, so that the numbers in a
- * payload are not rounded.
+ * Splits a JSON request body into its top-level properties for `arguments.ts`. The values stay JSON text, so that the
+ * numbers in a payload are not rounded.
  */
 
 import { Scanner } from '../../contract/codecs/exact-json.ts'

@@ -1,6 +1,6 @@
 /**
- * The dialog that requeues, sends back or purges all matching dead letters. It counts them first, so that the user
- * confirms an exact number. Its phases are:
+ * The dialog that acts on all dead letters that match a filter: it requeues them, returns them to their original queue,
+ * or purges them. It counts them first, so that the user confirms an exact number. Its phases are:
  *
  *   counting ──▶ counted ──confirm──▶ working ──▶ done, stopped or failed
  *       └──▶ failed

@@ -1,6 +1,6 @@
 /**
- * The dialog that sends one routed dead letter back to its original queue, or edits a dead letter's payload and
- * requeues it. The message view opens it.
+ * The dialog that requeues one dead letter with an edited payload. It also returns a dead letter that
+ * `deadLetter({ to })` has moved to the queue in which it failed. The message view opens it.
  */
 import { useState } from 'preact/hooks'
 import { isTransformed } from '../../contract/reserved/origin.ts'

@@ -1,6 +1,6 @@
 /**
- * The confirmation dialog for purging the messages of one key. It counts them itself, because the list of failing keys
- * omits messages that are scheduled for later.
+ * The confirmation dialog for purging the messages of one key. The dialog requests its own count of those messages,
+ * because the count in the table of failing keys omits messages that are scheduled for later.
  */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { KeyCount } from '../../http/dashboard/answers.ts'

@@ -1,6 +1,6 @@
 /**
- * Provides the server's `GET /about` response to all components, so that they can hide what a read-only or
- * payload-hiding server refuses.
+ * Provides the server's `GET /about` response to all components, so that they can hide the features that the server
+ * would refuse because of its `readOnly` or `hidePayloads` option.
  */
 
 import { createContext } from 'preact'

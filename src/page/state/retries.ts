@@ -1,6 +1,7 @@
 /**
- * Runs or gives up waiting retries, for the dashboard's confirmation dialog. It first lists all of them, and then names
- * each in its requests. So one click never affects a message twice, even if that message fails again in the meantime.
+ * Retries failed messages now, or gives them up as dead letters, for the dashboard's confirmation dialog. It first
+ * lists all affected messages, and then names each message explicitly in its requests. So one click never affects a
+ * message twice, even if that message fails again in the meantime.
  */
 import type { RetryEnd } from '../../contract/driver/waiting-retries.ts'
 import { describeStillRetried } from '../../diagnosis/words.ts'

@@ -3,7 +3,8 @@
  * responses, and marks them as stale when the store's counters change.
  *
  * A request starts only after the previous one has finished, so requests never pile up. Each response is tagged with
- * its URL and access key, and is aborted on unmount. So data never appears in the wrong view, or after logout.
+ * its URL and access key, and the request is aborted on unmount. So data never appears in the wrong view, or after
+ * logout.
  */
 import type { Signal } from '@preact/signals'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'

@@ -1,6 +1,6 @@
 /**
- * Helpers that let the dashboard present a routed dead letter like any other dead letter: with the id, the error and
- * the attempts from its original queue.
+ * Helpers for a dead letter that `deadLetter({ to })` has moved to another queue, where it is stored as a new message.
+ * They let the dashboard show it with the id, the error and the attempts that it had in its original queue.
  */
 import type { Message, Routing } from '../../http/dashboard/answers.ts'
 import { queueTitle, quoted } from './names.ts'

@@ -1,6 +1,6 @@
 /**
  * Implements the `Broker` interface on top of an in-memory test queue. `test-queue.ts` uses it for the `broker` option,
- * so that marble tests and cancel sweeps can run a `brokerSource`, and still observe its claims in the store.
+ * so that marble tests and `cancelSweep` can run a `brokerSource`, and still observe its claims in the store.
  */
 import type { Broker, DeliveryLimit } from '../../broker/broker.ts'
 import type { Claim, ClaimReply } from '../../contract/driver/driver.ts'

@@ -1,7 +1,8 @@
 /**
- * Wraps one attempt of a `run.do` callback or a task handler during a crash sweep. `worker.ts` creates an `Attempt` for
- * each call. It defines the points at which the sweep can inject a fault: before the attempt, before and after each of
- * its effects, and after the attempt.
+ * Wraps one attempt of a `run.do` callback or a task handler for `crashSweep`, the test helper that crashes a
+ * workflow's worker at many different points. `worker.ts` creates an `Attempt` for each call. It defines the points at
+ * which `crashSweep` can inject a fault: before the attempt, before and after each side effect that the test declares
+ * with `effect()`, and after the attempt.
  */
 
 import { partsOfStep } from '../../contract/reserved/names.ts'

@@ -1,7 +1,8 @@
 /**
- * Two extra checks of `crashSweep`, which `case.ts` runs, for effects with `undoneBy`. Such effects are called payments
- * here, and must happen exactly once. The checks find a fallback payment after one that only seemed to fail, and two
- * payments that share an idempotency key.
+ * Two extra checks of `crashSweep`, which `case.ts` runs. They apply to side effects that the test declares with the
+ * `undoneBy` option. Such effects must happen exactly once, and are called *payments* here. The first check finds a
+ * workflow that pays in another way after a payment that seemed to fail, but had succeeded. The second finds two
+ * different payments with the same idempotency key.
  *
  * Effects without `undoneBy` are exempt. Sending a text message after a seemingly failed email is no mistake, and
  * neither is one email for two steps.

@@ -2,8 +2,8 @@
  * Generates the test cases of `crashSweep`, and converts between a case's plan (the faults to inject, and where) and
  * its name. `crash-sweep.ts` starts with the empty plan, and asks for follow-up plans after each case.
  *
- * Cases are deterministic. So every point that one case has passed will be reached again, and a further case can inject
- * a fault there.
+ * Cases are deterministic. So once a case has shown which points the workflow passes, a further case can inject the
+ * same faults, and one more fault at any of those points.
  */
 import { InvalidOptionError } from '../../contract/errors/errors.ts'
 

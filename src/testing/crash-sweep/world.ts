@@ -1,7 +1,7 @@
 /**
- * Holds the state of one `crashSweep` case that survives worker crashes: virtual time, the store, the recorded effects,
- * and the fault points that the run has passed. It also triggers each planned fault when its point is reached.
- * `case.ts` creates one `World` per case.
+ * Holds the state of one `crashSweep` case that survives worker crashes: virtual time, the store, the recorded side
+ * effects, and the points that the run has passed at which a fault could be injected. It also triggers each planned
+ * fault when its point is reached. `case.ts` creates one `World` per case.
  */
 import type { SchedulerAction, Subscription } from 'rxjs'
 import { inBackground } from '../../contract/runtime/background.ts'

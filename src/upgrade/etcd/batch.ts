@@ -1,6 +1,6 @@
 /**
  * Collects the writes for one transaction of an etcd upgrade: the converted messages in the current format, and the
- * queue's head with the updated counters. `Conversion` creates one `Batch` per transaction.
+ * queue's *head* (the etcd key with its format version and counters). `Conversion` creates one `Batch` per transaction.
  */
 import { isRequest } from '../../contract/reserved/names.ts'
 import { DEFAULT_SETTINGS } from '../../contract/settings/settings.ts'

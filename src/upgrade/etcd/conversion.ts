@@ -1,9 +1,10 @@
 /**
- * Converts one etcd queue from format 1 to the current format. `store.ts` runs a `Conversion` for each old queue. It
- * has these phases:
+ * Converts one etcd queue from format 1 to the current format. `store.ts` runs a `Conversion` for each old queue. The
+ * *head* is the etcd key with the queue's format version and counters. In format 1, each value starts with a digit that
+ * names its format, and each consumer has a *session record* with its claims. The phases are:
  *
  *     lock      sets the head's version to 1, and the digit of `w/meta` to 2, which locks out old and new processes
- *     freeze    sets the digit of each old session record to 2, because an old settlement only compares that record
+ *     freeze    sets the digit of each old session record to 2, because an old process's ack only compares that record
  *     convert   replaces the values of the messages, a batch of ids per transaction
  *     clean     deletes the old index
  *     restore   re-lists the current-format messages that an old process has dropped

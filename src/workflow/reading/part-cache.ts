@@ -1,6 +1,7 @@
 /**
- * A size-limited cache of the history parts that `workflow.watch()` has read most recently. All watchers of one
- * `Workflow` object share it. A stored part never changes, so entries need no invalidation.
+ * A size-limited cache of the run history that `workflow.watch()` has read most recently. A history is stored in
+ * *parts*: messages that each hold some events. A stored part never changes, so the cache needs no invalidation. All
+ * watchers of one `Workflow` object share the cache.
  *
  * Parts are cached as JSON text, which makes their size known, and lets each watcher parse its own copy.
  */

@@ -1,6 +1,7 @@
 /**
- * Finds open waits whose value has been sent or posted, but not yet processed by a worker. `status.ts` shows them as
- * `isValuePending`, and `hold-ups.ts` uses this to avoid reporting that such a run still needs its value.
+ * Finds the `run.waitFor` and `run.receive` steps whose value has already been sent or posted, but has not been
+ * processed by a worker yet. `status.ts` shows those steps with `isValuePending`, and `hold-ups.ts` uses this to avoid
+ * reporting that such a run still needs its value.
  */
 import type { Records } from '../records.ts'
 import type { SentValue } from '../steps/waits.ts'

@@ -1,6 +1,7 @@
 /**
- * Produces the `progress` events of maps for one watcher of `workflow.watch()`, on behalf of `stream.ts`. They are
- * derived from the counts of the open steps in the run's record, so the history stores no progress events.
+ * Produces the `progress` events that `workflow.watch()` emits for a `run.map` step. `stream.ts` uses it for each
+ * watcher. Progress is not stored in the run's history, so the events are derived from the counters in the run's
+ * current state.
  */
 import type { HistoryEvent } from '../stored/events.ts'
 import { countsOf, type Step } from '../stored/step.ts'

@@ -1,6 +1,6 @@
 /**
- * Works out why a run is queued, for the `queued` field of `workflow.status()` and `workflow.list()`. A listing uses
- * only the run's record. `status()` also asks the store which limit applies.
+ * Works out why a run is queued, for the `queued` field of `workflow.status()` and `workflow.list()`. To stay cheap,
+ * `list()` uses only the run's stored state. `status()` also asks the store which limit is holding the run back.
  */
 import type { Explanation } from '../../contract/driver/driver.ts'
 import type { Host } from '../stored/host.ts'

@@ -2,8 +2,8 @@
  * Finds out why a run's steps are stuck in other queues or workflows: an outage, retries, a pause, a missing worker or
  * a hanging handler. Statuses, listings and the diagnosis use it.
  *
- * A record shows only that such a step is open. So this reads the oldest open message or child run of each step. If
- * that message is waiting to be claimed, it also reads the front of its queue.
+ * The run's own state shows only that such a step is unfinished. So this file inspects the oldest unfinished message or
+ * child run of each step. If that message is waiting to be claimed, the first messages of its queue are read too.
  */
 import { json } from '../../contract/codecs/codec.ts'
 import type { Backend, QueueStats, StoredMessage } from '../../contract/driver/driver.ts'

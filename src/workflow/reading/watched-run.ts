@@ -1,9 +1,10 @@
 /**
- * Polls one run on behalf of all its watchers in a `Workflow` object, for `stream.ts`. The first watcher that needs new
- * data calls the store, and the others share the result.
+ * Polls the store for one workflow run, so that all `watch()` calls for that run on one `Workflow` object share the
+ * same reads. `stream.ts` uses it. The first watcher that needs new data calls the store, and the others share the
+ * result.
  *
  * Each watcher pulls at its own pace, so no events are buffered for a slow watcher. Polling is necessary because a
- * store sends no notification for a new history part. The interval grows while the run is idle.
+ * store sends no notification when a run's history grows. The interval grows while the run is idle.
  */
 import type { Records } from '../records.ts'
 import { Ids, type RunRecord, series } from '../stored/record.ts'

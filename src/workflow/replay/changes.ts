@@ -1,6 +1,7 @@
 /**
- * Implements `run.changed()` and `run.retire()` for one replay. The first result for each name is recorded in the
- * history, and applies for the rest of the run. `runs/fit.ts` uses `mismatch` to detect code of the wrong version.
+ * Implements `run.changed()` and `run.retire()`, with which a workflow function chooses between its old and its new
+ * code after a deploy. The first result for each change name is stored in the run's history, so every later execution
+ * of the function takes the same branch. `runs/fit.ts` uses `mismatch` to detect code of the wrong version.
  */
 import { describeValue } from '../../contract/errors/errors.ts'
 import { type Changed, NEVER } from '../stored/events.ts'

@@ -1,7 +1,8 @@
 /**
- * Reads and compares call sites from V8 stack traces. After a retry, call sites identify which call corresponds to an
- * earlier step or UUID. `promises.ts` also uses the stack to recognise `Promise.race`. The application's
- * `Error.stackTraceLimit` and `prepareStackTrace` are overridden during each read.
+ * Reads and compares call sites from V8 stack traces. After `workflow.retry()`, the workflow function may take a
+ * different path, so call sites are used to match its step calls and `run.uuid()` calls with those from before the
+ * retry. `promises.ts` also uses the stack to recognise `Promise.race`. The application's `Error.stackTraceLimit` and
+ * `prepareStackTrace` are overridden during each read.
  */
 
 const MAX_CALL_SITE_FRAMES = 50

@@ -1,7 +1,7 @@
 /**
- * Finds sent values that a wait has consumed, but that the workflow function never uses, because the wait lost a
- * `Promise.race` or is never awaited. `runs/leftovers.ts` warns about them, because such a value would otherwise be
- * lost silently.
+ * Finds values that were sent to a run, but that its workflow function never uses. That happens when a `run.waitFor` or
+ * `run.receive` step consumes a value although the step has lost a `Promise.race`, or is never awaited.
+ * `runs/leftovers.ts` warns about such a value, which would otherwise be lost silently.
  */
 import { valueNamesOf } from '../stored/step.ts'
 import type { Call } from './calls.ts'

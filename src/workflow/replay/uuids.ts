@@ -1,15 +1,18 @@
 /**
- * Chooses the seeds of `run.uuid()`, so that a UUID stays with its step through a retry. Decision 0091 has the reasons.
+ * Chooses the seeds of `run.uuid()`, so that each step gets the same UUID after `workflow.retry()` as before. Decision
+ * 0091 has the reasons.
  *
- * Until a retry, the seed of a UUID is the number of UUIDs that the function has drawn before it. After a retry, the function may draw
- * more or fewer UUIDs on its way to a step, so counting would give Bob the idempotency key of Eve:
+ * Before any retry, a UUID's seed is a counter: 0 for the first `run.uuid()` call, 1 for the second, and so on. After a
+ * retry, the function may take another path, and make more or fewer calls. In this example, the numbers are seeds, and
+ * a plain counter would give Bob's payment the idempotency key that Eve's payment has used:
  *
  *     first pass    0, pay Ada ✓   check Bob ✗                1, pay Eve ✓
  *     second pass   0, pay Ada ✓   check Bob ✓, new, pay Bob   1, pay Eve
  *
- * So a draw is identified by its call site and its *owner*: the next step with effects that the function calls. The owner is not known
- * yet when `run.uuid()` must return. A draw therefore guesses from the step whose end has led to it. If the owner proves the guess wrong,
- * `runs/resume.ts` replays the function with the corrected seeds, before any step begins.
+ * So after a retry, a `run.uuid()` call is identified by its call site and its *owner*: the next step with side effects
+ * that the function calls. The owner is still unknown when `run.uuid()` must return, so the seed is guessed from the
+ * step whose result resumed the function. If the guess turns out to be wrong, `runs/resume.ts` re-executes the function
+ * with the corrected seeds, before any step begins.
  */
 import { type CallSite, isSameCallSite } from './stack.ts'
 

@@ -1,7 +1,7 @@
 /**
- * Checks whether this worker's workflow function matches a run's stored history. If it does not, `advance.ts` blocks
- * the run. This file also decides whether a cancelled run may end without a matching function, which means without its
- * undos.
+ * Checks whether this worker's workflow function matches a run's stored history. If it does not, `advance.ts` suspends
+ * the run until matching code is deployed. This file also decides whether a cancelled run may end although the function
+ * does not match. The run's undos (compensating steps) then cannot run, because only the function can supply them.
  */
 import { describeValue } from '../../contract/errors/errors.ts'
 import type { Replay } from '../replay/replay.ts'

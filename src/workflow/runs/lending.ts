@@ -1,18 +1,20 @@
 /**
- * Decides whether a run that is only waiting should *step aside*, which means giving up its concurrency slot (its
- * *place*). `handler.ts` calls it at the end of an activation. It prevents a parent from holding the very slot that its
- * child needs.
+ * Prevents a deadlock in which a parent run waits for a child run, while holding the concurrency slot that the child
+ * needs. The parent then *steps aside*: it gives up its slot (called its *place* in the code). `handler.ts` calls this
+ * file each time it has processed a message for a run.
  *
- * With `whenWaiting: 'keep'`, a run steps aside only for a run that it waits for, and that needs its slot. No new run
- * may take the slot in between, so the slot is passed on through the order of the tickets:
+ * With `whenWaiting: 'keep'`, a run steps aside only if it is waiting for a run that needs its slot, and no unrelated
+ * run may take the slot in between. Runs get slots in the order of their *tickets*, which are messages in a second
+ * queue. So the slot is passed on by reordering tickets:
  *
  * 1. One ack moves the child's ticket before all others, and gives up the parent's ticket.
- * 2. When the child ends, it frees its slot through a message to the parent, which is queued behind its report
- *    (`leavePlace`).
+ * 2. When the child ends, it frees its slot through a message to the parent, which the parent receives after the
+ *    child's result (`leavePlace`).
  * 3. So before the slot is free, the parent has moved its next child's ticket to the front, or a new ticket of its own.
  *
- * A child is an *heir* if its slot excludes the same runs as the parent's slot. A parent that steps aside for a run
- * that is not an heir queues again immediately, so that its ticket keeps the new runs of its key out.
+ * A child is an *heir* if it has the parent's key, or if no per-key limit applies to the parent. While an heir holds
+ * the slot, the same runs have to wait as before. If the slot goes to any other run, a new run with the parent's key
+ * could begin. To prevent that, the parent immediately enqueues a new ticket.
  */
 import type { Activation } from '../activation/activation.ts'
 import { unreported } from '../steps/checks.ts'

@@ -1,14 +1,17 @@
 /**
  * Gets and frees a run's *place*, its concurrency slot under the workflow's limits, and makes a new run wait for its
- * start delay. The other files of this folder call it during an activation. `../turns.ts` explains tickets. The state
- * is in `record.turn`:
+ * start delay. The other files of this folder call it while a worker processes a message for the run.
+ *
+ * To get a place, the run enqueues a message (its *ticket*) in the queue that enforces the limits: see `../turns.ts`. A
+ * worker claims the ticket, and sends the run an *offer* to take over that claim. The state is in `record.turn`:
  *
  *     no ticket ──the run needs a place──▶ queued ──an offer──▶ has a place
  *         ▲                                  │                      │
  *         └───────the run ends, restarts or steps aside─────────────┘
  *
- * A run takes its place before the ack that lets it work, and frees the place after the ack that ends its work. So even
- * after a crash, a run never works without a place. `lending.ts` decides when a run temporarily gives up its place.
+ * The place is taken before the run is stored as working, and is freed only after the run is stored as no longer
+ * working. So even after a crash between two such writes, a run never works without a place. `lending.ts` decides when
+ * a run temporarily gives up its place.
  */
 import type { CarriedMessage } from '../../contract/driver/driver.ts'
 import { partsOfStep, WORKFLOW } from '../../contract/reserved/names.ts'

@@ -1,7 +1,8 @@
 /**
  * Checks the options of `workflow.retry` before the request is stored, and predicts what the retry will do.
  *
- * A worker handles the request later, and cannot answer the caller. So the caller applies the retry to its own copy of the history.
+ * A worker carries out the retry later, and has no way to report an error to the caller. So the calling process
+ * simulates the retry on an in-memory copy of the run's history.
  */
 import { describeValue, InvalidOptionError } from '../../contract/errors/errors.ts'
 import { listOfNames } from '../errors.ts'

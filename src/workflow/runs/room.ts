@@ -1,9 +1,10 @@
 /**
- * Chooses which of the steps that the workflow function has called may begin now, for `advance.ts`. The number of open
- * steps is limited, because each activation reads and rewrites all of them.
+ * Chooses which of the steps that the workflow function has called may begin now, for `advance.ts`. The number of
+ * unfinished steps is limited, because a worker reads and rewrites all of them for each message of the run.
  *
- * Work, sleeps, waits with a timeout and waits without one each have a separate limit. With a shared limit, a sleep
- * that acts as a deadline could be queued behind the very steps that it should interrupt.
+ * There are four separate limits: for steps that do work, for sleeps, for steps that wait for a value with a timeout,
+ * and for those that wait without a timeout. With a shared limit, a sleep that acts as a deadline could be queued
+ * behind the very steps that it should interrupt.
  */
 import type { Call } from '../replay/calls.ts'
 import type { Replay } from '../replay/replay.ts'

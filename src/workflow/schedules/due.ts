@@ -1,6 +1,7 @@
 /**
- * Applies a schedule's `missed` and `overlap` options to its due occurrences (*slots*), and returns which to send and
- * which to skip. `timer-handler.ts` calls it when a schedule's timer fires.
+ * Decides for which of a schedule's due occurrences (scheduled times, called *slots* in the code) a message is sent,
+ * and which occurrences are skipped. That depends on the schedule's `missed` and `overlap` options. `timer-handler.ts`
+ * calls it when a schedule's timer fires.
  */
 import type { SlotPolicy } from './options.ts'
 import type { Timetable } from './timetable.ts'

@@ -1,10 +1,10 @@
 /**
- * Detects two silent failures of schedules: that no worker is running, and that the store has lost them, as a Redis
- * without persistence does at a restart. Both would otherwise look as if the next occurrence were merely far off.
+ * Detects two silent failures of schedules: that no worker is running, and that the store has lost the schedules, as a
+ * Redis without persistence does at a restart. Both would otherwise look as if the next occurrence were merely far off.
  * `Schedules.work` runs a `Presence`, and `list` and `get` call `hasNoWorker`.
  *
- * As a heartbeat, each worker keeps postponing one delayed record, the *pulse*. Without a worker, the pulse becomes
- * ready and stays unclaimed, as a due timer does. Decision 0081 has the reasons.
+ * As a heartbeat, the workers keep postponing one delayed message, the *pulse*. If no worker is running, that message
+ * becomes due and nobody claims it, which any process can see. Decision 0081 has the reasons.
  */
 import { REAL_CLOCK, rarePollMs, type Timer } from '../../contract/runtime/clock.ts'
 import { PULSE, type ScheduleStore } from './store.ts'

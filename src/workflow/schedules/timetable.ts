@@ -2,8 +2,9 @@
  * The `Timetable` class, which computes the occurrences (*slots*) that a schedule has not sent or skipped yet. It is
  * stored with the schedule's timer.
  *
- * A timetable is a list of timings, each of which applies from its `set` call until the next. So changing a schedule
- * keeps the occurrences that were already overdue, and adds no occurrences in the past.
+ * Each `set` call may change the schedule's cron pattern or interval. A timetable is a list of these timings, each of
+ * which applies from its own `set` call until the next call. So changing a schedule keeps the occurrences that were
+ * already overdue, and adds no occurrences in the past.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { NEVER, type NextSlot, slotsOf, type Timing } from './timing.ts'

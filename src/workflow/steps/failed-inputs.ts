@@ -1,11 +1,14 @@
 /**
- * Stores what `workflow.failures` needs, so that it reads little: the values of failed inputs, and where they are in their step.
+ * Stores the values and the positions of a step's failed inputs, so that `workflow.failures()` can list them with few
+ * reads.
  *
- * The report of a failure replaces the dead letter, so it carries the input. Each replay reads the reports of a step, so a large input
- * moves into a message of its own.
+ * A step's failed message leaves no dead letter, so its input is included in the message that reports the failure to
+ * the run. Those reports are read again whenever the workflow function is re-executed. To keep them small, a large
+ * input is moved into a separate message.
  *
- * A map may have 500,000 inputs, and each activation writes its open steps. So a step does not list its failed inputs. It divides its
- * inputs into at most `BLOCKS` blocks, and has a bitmap of the blocks that contain a failure.
+ * A `run.map` may have 500,000 inputs, and a worker rewrites all unfinished steps for each message of the run. A list
+ * of the failed inputs would make that too slow. So a step divides its inputs into at most `BLOCKS` blocks, and has a
+ * bitmap of the blocks that contain a failure.
  */
 import type { Report } from '../../engine/claim/report.ts'
 import type { Activation } from '../activation/activation.ts'

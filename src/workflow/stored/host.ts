@@ -1,7 +1,7 @@
 /**
- * The types through which an activation reaches its surroundings: `Host` for the workflow's queues and options, and
- * `ActivationContext` for the claim on the current message. They are in this lowest layer so that every other folder
- * can import them.
+ * Two interfaces for the code that processes a message for a workflow run. `Host` provides the workflow's queues and
+ * options, and `ActivationContext` provides the claim on that message. They are in this lowest layer so that every
+ * other folder can import them.
  */
 import type { Codec } from '../../contract/codecs/codec.ts'
 import { DeliveryHandle } from '../../engine/delivery/delivery.ts'

@@ -1,9 +1,9 @@
 /**
  * Detects when a store goes down and when it comes back, so that `millrace serve` can log each change once.
  *
- * It uses its own probe request, because the results of client requests would flap: some come from a cache, and a
- * single queue may fail. It probes only when asked to, and during an outage, so a server without visitors puts no load
- * on its store.
+ * It sends its own test request to the store. The results of client requests would be unreliable, because some come
+ * from a cache, and a single queue may fail while the store is up. The test request is sent only on demand, and
+ * repeatedly during an outage. So an idle server puts no load on a healthy store.
  */
 
 import type { Backend } from '../../../contract/driver/driver.ts'

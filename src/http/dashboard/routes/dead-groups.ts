@@ -1,6 +1,6 @@
 /**
  * The route `dead-groups`: groups a queue's dead letters by error. It covers the queue's own dead letters, and those
- * that other queues have routed to it.
+ * that other queues have moved into it with `deadLetter({ to })`.
  */
 import type { StoredDeadLetter } from '../../../contract/driver/driver.ts'
 import { RoutedGroups } from '../../../diagnosis/dead/groups.ts'

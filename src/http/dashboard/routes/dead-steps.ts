@@ -1,6 +1,7 @@
 /**
- * Counts, requeues or purges a queue's own dead letters, one bounded batch ("step") per request, for `requeue.ts`. The
- * `after` cursor holds all the state, so the server keeps none.
+ * Counts, requeues or purges the dead letters of a queue, one bounded batch ("step") per HTTP request. The routes in
+ * `requeue.ts` call it. The client continues by sending a page token (`after`) that holds all the state, so the server
+ * keeps none.
  */
 import { InvalidOptionError } from '../../../contract/errors/errors.ts'
 import { duration, integer, name, type Rule, type Rules } from '../../../contract/validation/check-options.ts'

@@ -1,6 +1,7 @@
 /**
- * The routes `count-dead`, `requeue-dead` and `purge-dead`. This file handles two cases: dead letters that were routed
- * to another queue (`from`), and replacing one dead letter's `payload`. `dead-steps.ts` handles the plain case.
+ * The routes `count-dead`, `requeue-dead` and `purge-dead`. This file handles two special cases: requests with `from`,
+ * for dead letters that `deadLetter({ to })` has moved to another queue, and requests with `payload`, which replace one
+ * dead letter's payload. `dead-steps.ts` handles all other requests.
  */
 import { Encoded, textOf } from '../../../contract/codecs/codec.ts'
 import { describeValue } from '../../../contract/errors/errors.ts'

@@ -1,8 +1,9 @@
 /**
- * The routes that group, list, run and give up the messages that wait for a retry.
+ * The routes for messages that are waiting for a retry. They list these messages, group them by error, retry them now,
+ * or give them up as dead letters.
  *
- * To run or give up retries, the client lists each with its `dueAt` instead of passing a cursor. With a cursor, a retry
- * that failed again could reappear further on, and be changed twice.
+ * To change messages, the client names each one with its `dueAt`, instead of letting the server page through the queue.
+ * A message that is retried and fails again gets a later due time, so paging could meet it again, and change it twice.
  */
 
 import type { RetryEnd } from '../../../contract/driver/waiting-retries.ts'

@@ -1,6 +1,6 @@
 /**
- * The route `search`: searches the messages of a queue, one bounded batch per request. The `after` cursor holds all the
- * state, so the server keeps none.
+ * The route `search`: searches the messages of a queue, one bounded batch per request. The client continues with a page
+ * token (`after`) that holds all the state, so the server keeps none.
  */
 import { originOf } from '../../../contract/reserved/origin.ts'
 import { LETTER_STATES } from '../../../diagnosis/dead/routed.ts'

@@ -1,5 +1,6 @@
 /**
- * The "Dead letters" page: lists all queues that have dead letters, including dead letters that were routed elsewhere.
+ * The "Dead letters" page: lists all queues that have dead letters, including those whose dead letters
+ * `deadLetter({ to })` has moved to another queue.
  */
 import type { Overview, QueueSummary } from '../../../http/dashboard/answers.ts'
 import { LinkButton } from '../../parts/controls.tsx'

@@ -1,6 +1,7 @@
 /**
- * The results of a message search. One request reads a bounded number of messages, and a button continues the search. A
- * continued search is too expensive to poll, so it only shows a notice when the queue has changed.
+ * The results of a message search. One request reads a bounded number of messages, and a button continues the search.
+ * Once the user has continued a search, repeating it at each poll would be too expensive. The view then only shows a
+ * notice when the queue has changed.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { MessageState, QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'

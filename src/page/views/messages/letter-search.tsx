@@ -1,6 +1,6 @@
 /**
- * Searches for a routed dead letter by its original id, for the message view. The queue that holds the dead letter
- * stores it under a different id.
+ * Finds a dead letter that `deadLetter({ to })` has moved to another queue, given its original id. The message view
+ * needs a search for that, because the other queue stores the dead letter under a different id.
  */
 import type { QueueHistory, SearchResult } from '../../../http/dashboard/answers.ts'
 import { Card } from '../../parts/layout.tsx'

@@ -45,7 +45,9 @@ it.each(['orders', 'refused'])('dead %s groups the letters, and offers the line 
 
 it.each(['--requeue', '--purge'])('dead %s names routed letters, and leaves them', async (flag) => {
   const { command, refused } = await setUp()
-  expect((await command('dead', 'orders', flag, '--yes')).out).toMatch(/^0 \w+d\. .* stay\.\n\n.* in refused: 3/)
+  expect((await command('dead', 'orders', flag, '--yes')).out).toMatch(
+    /^0 \w+d\. .* stay, because .* another queue\.\n\n.* in refused: 3/,
+  )
   expect((await command('dead', 'orders', '--id', 'order-0', flag, '--yes')).code).toBe(1)
   expect(await refused.stats()).toMatchObject({ ready: 3 })
 })

@@ -15,9 +15,18 @@ async function setUp(options: Parameters<typeof refuseOrders>[2] = {}) {
 }
 
 it.each([
-  ['dead orders --requeue', /1 requeued\.\n\n.* stay\.\n\nDead letters of orders in refused: 3\n/],
-  ['dead orders --purge', /1 purged\.\n\n.* stay\.\n\nDead letters of orders in refused: 3\n/],
-  ['dead orders --purge --contains zip', /1 purged\.\n\n.* stay\.\n\nDead letters of orders in refused: 2\n/],
+  [
+    'dead orders --requeue',
+    /1 requeued\.\n\n.* stay, because .* another queue\.\n\nDead letters of orders in refused: 3\n/,
+  ],
+  [
+    'dead orders --purge',
+    /1 purged\.\n\n.* stay, because .* another queue\.\n\nDead letters of orders in refused: 3\n/,
+  ],
+  [
+    'dead orders --purge --contains zip',
+    /1 purged\.\n\n.* stay, because .* another queue\.\n\nDead letters of orders in refused: 2\n/,
+  ],
   ['purge orders --state dead', /^1 purged.*\n\n.* stay\.\n\nDead letters of orders in refused: 3\n/],
   ['purge orders --state dead --key c1', /^0 purged.* stay\.\n\nDead letters of orders in refused: 1\n/s],
 ])('%s names the routed letters that stay', async (line, text) => {

@@ -239,7 +239,8 @@ export interface WorkflowFinding extends Omit<Finding, 'code' | 'isOfStore' | 'h
      *
      * - A run is blocked. Severity: alarm.
      * - A step waits for a blocked child run, or for a paused queue or workflow. Severity: warning.
-     * - A step has reported no progress for 5 min, or for 1 min while its queue has a backlog. Severity: note.
+     * - A step's handler has run for 5 min (1 min if its queue has a backlog) without ever reporting progress, or a
+     *   `run.do` callback is running, and its run has recorded nothing for 5 min. Severity: note.
      */
     | 'stuck'
     /**

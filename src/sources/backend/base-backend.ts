@@ -56,7 +56,8 @@ export abstract class BaseBackend implements Backend {
   protected abstract createDriver(queue: string): QueueDriver & TidiedDriver
   /**
    * Returns an Observable of notifications that a queue has changed in the store, which wake its waiting consumers. The
-   * backend listens to its store only while the Observable has a subscriber.
+   * backend listens to its store while the Observable has a subscriber, and may keep listening for a few seconds
+   * afterwards.
    */
   abstract hintsOf(queue: string, driver: BaseDriver): Observable<Hint>
   /** Lists the names of the stored queues. With `isFresh`, it must bypass any cache. */

@@ -88,8 +88,8 @@ function waitedMsOf({ root: { claim, sentAt } }: AnyDelivery, firstWaitMs: numbe
 }
 
 /**
- * Returns the key that a `RetryAfter` for this message pauses: its key in the last `rateLimit` that it has passed, if
- * that limit has `by`, or else its key in the queue.
+ * Returns the key under which this message's streak is tracked: its key in the last `rateLimit` that it has passed, if
+ * that limit has `by`. Otherwise returns its cooldown key, which is `undefined` if a cooldown covers the whole queue.
  */
 function keyOf({ passage, root }: AnyDelivery): string | undefined {
   return passage.charges?.at(-1)?.key ?? cooldownKeyOf(root)

@@ -1,6 +1,6 @@
 /**
  * A thin client for etcd's transactions, leases and watches, built on the package `etcd3`. The rest of the etcd backend
- * talks to the server through this class, which also applies the key prefix.
+ * makes all its gRPC calls through this class, which also applies the key prefix.
  *
  *   cluster.ts      chooses the cluster member (etcd server) and the deadline for each call
  *   member.ts       the connection to one member, with its authentication
@@ -9,6 +9,7 @@
  *   watch.ts        keeps a watch running on a member that responds
  *   nesting.ts      fits many gets, puts and deletes into one transaction
  *   errors.ts       distinguishes permanent errors from outages
+ *   space.ts        reads the database's size and quota over HTTP
  *   proto-files.ts  lets `etcd3` load inside a bundle
  */
 import type { Etcd3, ICompare, IKeyValue, IOptions, IRequestOp } from 'etcd3'

@@ -26,7 +26,7 @@ export interface MessageStatus<T, R = unknown> {
   readonly attempts?: number
   /**
    * How many attempts are left, any deadline for them, and the setting that decides this. Absent once the message has
-   * finished.
+   * finished, or `queue.cancel()` was called for it.
    */
   readonly retries?: RetryOutlook
   /** The last value of `delivery.progress()`, while the message is claimed. */

@@ -105,8 +105,9 @@ export interface PerKey {
 }
 
 /**
- * The limits of one key, for `queue.setKeyLimits()`. Each field overrides a per-key limit of the queue for that key. A
- * field has no effect while the queue does not have the limit that it overrides.
+ * The limits of one key, for `queue.setKeyLimits()`. Each field overrides a per-key limit of the queue for that key.
+ * `setKeyLimits()` rejects `concurrency` or `rate` if the queue does not have the limit that it overrides. If that
+ * limit is removed later, the field has no effect.
  */
 export interface KeyLimits {
   /**
@@ -168,7 +169,8 @@ export interface Limits {
 
 /**
  * How long a queue keeps its dead letters, and the outcomes of its finished messages (small records of how each message
- * ended). While the queue has a dead letter or an outcome with some id, a new message with that id is a duplicate.
+ * ended). While the queue has a dead letter or the outcome of a done message, a new message with the same id is a
+ * duplicate by default (see `EnqueueOptions.ifExists`).
  *
  * A dead letter that exceeds `deadMs` or `maxDead` is deleted permanently, as by `deadLetters.purge`, and counts in the
  * `trimmedTotal` of `stats()`. An idle worker also deletes old dead letters, on PostgreSQL within a minute.

@@ -29,8 +29,10 @@ export type HttpAction =
 /** Describes a request for your `authorize` function: which action the client wants to perform on which queue. */
 export interface HttpAccess {
   /**
-   * The method, the URL and the headers. It has no body, because the server reads none before you allow it. If the client
-   * has sent no `Authorization` header, `?access_token=KEY` shows as `Authorization: Bearer KEY`.
+   * The method, the URL and the headers. It has no body, because the server reads none before you allow it. If the
+   * client has sent no `Authorization` header, `?access_token=KEY` shows as `Authorization: Bearer KEY`.
+   *
+   * The URL of a batch route shows without `/batch`, so a rule for `/queues/orders/push` covers both routes.
    */
   readonly request: Request
   /** The URL-decoded name of the queue or topic in the path. It may not exist. */
@@ -47,7 +49,11 @@ export interface HttpOptions {
    * that Millrace reserves, such as `@topic/news/mail`.
    */
   readonly queues: readonly Served[] | ((name: string) => Served | undefined | PromiseLike<Served | undefined>)
-  /** Runs first for each request. Any result other than `true` refuses the request with status 403. If it throws, the status is 500. */
+  /**
+   * Runs for each request, before its body is read. Any result other than `true` refuses the request with status 403.
+   * If it throws, the status is 500. It is not called for a CORS preflight, or for a request that the server refuses
+   * anyway because of an unknown route, a wrong method or a foreign origin.
+   */
   readonly authorize: (access: HttpAccess) => boolean | PromiseLike<boolean>
   /**
    * Decides whether to allow a batch of a given size. It runs after `authorize` has allowed a batch route and the
@@ -73,9 +79,10 @@ export interface HttpOptions {
    */
   readonly maxWaiters?: number
   /**
-   * The maximum total size of the request bodies that the server holds in memory. Responses have a separate budget of
-   * the same size. When a budget is exhausted, a push gets status 429, and a response waits. Bodies of up to 16 KiB are
-   * exempt. Default: 64 MiB, or 64 times `maxBodyBytes` if that is more.
+   * The maximum total size of the request bodies that the server holds in memory. When that budget is exhausted, a
+   * request with a body gets status 429. Responses have a separate budget of the same size. When that budget is
+   * exhausted, `receive`, `stream` and listings wait for capacity, and other requests get status 429. Bodies of up to
+   * 16 KiB are exempt. Default: 64 MiB, or 64 times `maxBodyBytes` if that is more.
    */
   readonly maxBufferedBytes?: number
   /** The server disconnects a client that sends no byte of its body for this long, or reads none of a large response. Default 30,000. */

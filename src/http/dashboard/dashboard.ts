@@ -38,15 +38,17 @@ const RULES = {
 } satisfies Rules<DashboardOptions>
 
 /**
- * Creates the request handlers that show and manage all queues of a store: the dashboard, `/metrics`, and the HTTP API. It does no I/O
- * before the first request that `authorize` allows.
+ * Creates the request handlers that show and manage all queues of a store: the dashboard, `/metrics`, and the HTTP API.
+ * It does no I/O before the first request that `authorize` allows.
  *
- * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not have.
- * No other route does. The queues that hold workflows and schedules get status 403.
+ * Throws `InvalidOptionError` for a bad option. `push`, `receive` and `stream` create a queue that the store does not
+ * have, and so does `requeue-dead` with `from` and `create`. No other route does. The queues that hold workflows and
+ * schedules get status 403.
  *
- * The dashboard reads the store only while a browser tab or a scrape requests data, and all of them share the reads: the counters of each
- * queue every 2 s, and its details every 10 to 30 s. The data of the charts lives in this process, and covers one hour. So a chart has a
- * gap for each period without such requests.
+ * The dashboard reads the store only while a browser tab or a scrape requests data, and all of them share the reads:
+ * the counters of each queue every 2 s, and its details every 10 to 30 s, or more often while the queue's page is
+ * open. The data of the charts lives in this process, and covers one hour. So a chart has a gap for each period without
+ * such requests.
  *
  * The dashboard has a strict Content-Security-Policy, so no other page can show it in a frame.
  *

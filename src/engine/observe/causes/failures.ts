@@ -71,8 +71,8 @@ export const FAILURES = {
     advice: adviseOnFailure,
   },
   /**
-   * The queue's codec or schema has rejected a stored payload, so the message has become a dead letter. Event:
-   * `decode-failed`.
+   * The queue's codec or schema has rejected a stored payload, so the message has become a dead letter. An ephemeral
+   * queue drops the message instead. Event: `decode-failed`.
    */
   'decode-failed': {
     code: 'MILLRACE_DEAD_LETTER',
@@ -81,7 +81,7 @@ export const FAILURES = {
   'codec-unavailable': {
     code: 'MILLRACE_CODEC_UNAVAILABLE',
     text: ({ id, error }: OfMessage & OfError) =>
-      `message ${describeName(id)} cannot be decoded yet, because its codec or schema is unavailable: ` +
+      `message ${describeName(id)} cannot continue yet, because a codec or schema is unavailable: ` +
       `${describeReason(error)}. The message waits without using an attempt, and Millrace keeps trying.`,
   },
   /**
@@ -160,8 +160,9 @@ export const FAILURES = {
     text: ({ error }: OfError) => describeReason(error),
   },
   /**
-   * One of your callbacks has thrown: in a failure policy such as `retryLater`, in `outlastOutages`, or in the `key`
-   * option of a broker source. Event: `error`.
+   * One of your callbacks has thrown, or has returned an invalid value: in a failure policy such as `retryLater`, in
+   * `outlastOutages`, or in the `key` option of a broker source. The warning also comes if a message's attempts would
+   * run out before its `forMs`. Event: `error`.
    */
   callback: {
     code: 'MILLRACE_ERROR',
@@ -175,7 +176,10 @@ export const FAILURES = {
     code: 'MILLRACE_ERROR',
     text: ({ error }: OfError) => describeReason(error),
   },
-  /** The `cleanUp` callback of a split has thrown. Event: `error`. */
+  /**
+   * The `cleanUp` callback of an operator such as `mapPayload` or `flatMapPayload` has thrown or timed out. Event:
+   * `error`.
+   */
   'clean-up': {
     code: 'MILLRACE_ERROR',
     text: ({ id, error }: OfMessage & OfError) =>

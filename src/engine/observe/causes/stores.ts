@@ -9,8 +9,9 @@ import { describeReason } from './describe.ts'
 
 export const STORES = {
   /**
-   * The store cannot be reached. Either a consumer is waiting for it, or a call has been waiting for 10 s under
-   * `waitForStoreMs`. A consumer also emits the event `reconnecting`.
+   * The store cannot be reached. A consumer is waiting for it, a call has been waiting for 10 s under `waitForStoreMs`,
+   * or a background request has failed, such as a poll of `queue.watch()`. A consumer also emits the event
+   * `reconnecting`.
    */
   reconnecting: {
     code: 'MILLRACE_UNREACHABLE',
@@ -77,8 +78,9 @@ export const STORES = {
       'it as a string.',
   },
   /**
-   * A broker source has stopped receiving new messages. Either too many messages are unsettled, or a handler has thrown
-   * `RetryAfter` for a message without a key, which starts a cooldown for all keys.
+   * A broker source has stopped receiving new messages. Either too many messages are waiting in this process until they
+   * can run again, or a handler has thrown `RetryAfter` for a message without a key, which starts a cooldown for all
+   * keys.
    */
   broker: {
     code: 'MILLRACE_BLOCKED',

@@ -16,7 +16,8 @@ export interface Skipped {
    *
    * - `'missed'`: a later occurrence was also due.
    * - `'late'`: the occurrence was more than `lateMs` late.
-   * - `'overlap'`: the schedule's previous message or run had not ended.
+   * - `'overlap'`: the schedule's previous message or run had not ended. With `missed: 'all'`, this is also the reason
+   *   if a later occurrence was due.
    */
   readonly why: 'missed' | 'late' | 'overlap'
   readonly firstAt: number

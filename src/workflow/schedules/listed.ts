@@ -37,8 +37,9 @@ export interface ListedSchedule {
   /** When the schedule was paused. Absent if it is not paused. */
   readonly pausedAt?: number
   /**
-   * `true` if no process is running `schedules.runWorker()`, so the schedule will not fire. The flag appears within a
-   * minute after the last worker exits. It is never set for a schedule that is paused or has ended.
+   * `true` if no process is running `schedules.runWorker()` or `schedules.work()`, so the schedule will not fire. The
+   * flag appears within a minute after the last worker exits. It is never set for a schedule that is paused or has
+   * ended.
    */
   readonly hasNoWorker?: true
 }

@@ -105,7 +105,11 @@ export class DecodeError extends MillraceError {
   readonly code = 'ERR_MILLRACE_DECODE'
 }
 
-/** A message or a batch is larger than the backend or the queue allows. Nothing was stored. */
+/**
+ * A size or a count exceeds the limit that `limit` names. Usually a message or a batch is larger than the backend or
+ * the queue allows, and nothing was stored. Results, workflow runs and splits have limits too, such as
+ * `maxResultBytes`, `maxSteps` and `setAside.max`.
+ */
 export class LimitError extends MillraceError {
   readonly limit: string
   readonly maximum: number
@@ -383,8 +387,8 @@ export class HandlerTimeoutError extends MillraceError {
  *   discard finished work. In that case the part waits inside the worker, and the step's other calls wait too. For
  *   messages without keys, the work of an async split function, or of a stage before the split, also counts as finished
  *   work.
- * - d.key`. => If a batch handler throws it, the keys of all messages in the batch are paused. To pause only one key,
- *   give `batch` the option `by: (d) => d.key`. => d.key`.
+ * - If a batch handler throws it, the keys of all messages in the batch are paused. To pause only one key, give `batch`
+ *   the option `by: (d) => d.key`.
  *
  * @example
  * ```ts
@@ -427,10 +431,11 @@ export class RetryAfter extends MillraceError {
 
 /**
  * An attempt has failed because your code never settled its delivery, for example with `ack()` or `fail()`. This
- * happens in two cases:
+ * happens in three cases:
  *
  * - Your code left a loop or an `await using` scope before it settled the delivery.
  * - The transaction of an `ackWithin()` was rolled back, and your code did not settle the delivery afterwards.
+ * - The generator of `through()` neither yielded nor settled the delivery.
  */
 export class UnsettledError extends MillraceError {
   readonly id: string

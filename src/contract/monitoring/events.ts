@@ -98,7 +98,8 @@ export interface Failure {
    * several times.
    *
    * `'none'` means that neither a retry nor a dead letter follows: the message is already settled, is a request, or has
-   * no attempt left in an ephemeral queue.
+   * no attempt left in an ephemeral queue. The last failure of a workflow step is `'none'` too, because that failure
+   * goes to the step's run.
    */
   readonly next: 'retry' | 'dead-letter' | 'none'
   /**
@@ -265,8 +266,9 @@ export type OwnEvent = SourceEvent & { readonly code?: WarningCode }
  * A warning: a problem that no call reports by rejecting. Its `message` says what to do. If the behaviour is intended,
  * {@link ignoreWarnings} silences the warning.
  *
- * A recurring problem is reported at most once a minute for each `Queue` object. Queues with the same backend and the
- * same `onWarning` share one warning about an outage of their store.
+ * A recurring problem is usually reported at most once a minute for each `Queue` object. `MILLRACE_STEP_IN_DOUBT` is
+ * reported every time. Queues with the same backend and the same `onWarning` share one warning about an outage of their
+ * store.
  */
 export interface MillraceWarning extends Error {
   /** The page "Warnings" of the reference explains each code. A third-party driver, or a later release, may have other codes. */

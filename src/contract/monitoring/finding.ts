@@ -107,8 +107,8 @@ export interface Finding {
   /** The problem affects the whole store, so `sentence` may name other queues. Absent otherwise. */
   readonly isOfStore?: true
   /**
-   * Present if this queue is the target of a `deadLetter({ to })`: the messages that the finding describes have failed
-   * in another queue, and were moved here.
+   * Present if the finding describes messages that have failed in another queue, and that `deadLetter({ to })` or
+   * `setAside` has moved here.
    */
   readonly holdsLetters?: true
   /**

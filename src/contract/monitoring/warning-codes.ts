@@ -11,7 +11,7 @@ export type WarningCode =
   /**
    * A message is acked before all work on it is done, so a failure or a crash in the remaining work is not retried.
    *
-   * Intended: make the first handler a `mergeMapSettled`.
+   * Intended: if there are two handlers in a row, make the first a `mergeMapSettled`. Otherwise use `ignoreWarnings`.
    */
   | 'MILLRACE_ACKS_EARLY'
   /**
@@ -43,8 +43,8 @@ export type WarningCode =
    */
   | 'MILLRACE_CODEC_UNAVAILABLE'
   /**
-   * The source has stopped delivering, because your code holds as many unsettled deliveries as its `credit` allows.
-   * Also emitted if an RxJS operator receives only one message at a time. Event: `held-back`.
+   * The source has stopped delivering, because your code holds as many unsettled deliveries as its `credit` allows
+   * (1,000 by default). Also emitted if an RxJS operator receives only one message at a time. Event: `held-back`.
    *
    * Intended: if your code acks manually, give the source a `credit`. Otherwise use `ignoreWarnings`.
    */
@@ -66,7 +66,7 @@ export type WarningCode =
    * An attempt has failed. If `outlastOutages` treats the failure as an outage, the warning is `MILLRACE_OUTAGE` instead, and comes only if
    * the outage lasts.
    *
-   * Intended: pass `onFailure`.
+   * Intended: pass `onFailure`. For the causes `all-calls` and `not-set-aside`, use `ignoreWarnings`.
    */
   | 'MILLRACE_FAILED'
   /**
@@ -230,7 +230,8 @@ export type WarningCode =
    */
   | 'MILLRACE_STEP_SKIPPED'
   /**
-   * Your code has exceeded its time limit, and may hang.
+   * Your code may hang, for example because a handler has reported no progress for a long time. Also emitted if a lease
+   * was not renewed in time, or if the process keeps running after a signal has stopped its worker.
    *
    * Intended: `ignoreWarnings`.
    */

@@ -31,12 +31,16 @@ import { offerMessage } from './turns.ts'
 
 const MAX_OPEN_OFFERS = 4
 /**
- * Each offer that expires unused counts as an attempt of its ticket. After this many, the ticket is stored afresh, long
- * before it would become a dead letter.
+ * A queued run's ticket (its message in the queue that enforces the limits) uses up an attempt each time that a worker
+ * claims it and the run does not take over the claim. After this many attempts, the ticket is replaced by a fresh one,
+ * long before it would become a dead letter.
  */
 const MAX_LAPSES = 100
 const RETRY_MS = 1_000
-/** How often a worker that is shutting down checks whether its offer is still being processed. */
+/**
+ * How often a worker that is shutting down checks whether a run is still processing the message that offered it a
+ * concurrency slot.
+ */
 const WITHDRAW_POLL_MS = 20
 const MAX_CHECK_MS = 3_600_000
 /** The page size of `#checkPlaces`. It is small because each run's record can be as large as a megabyte. */
@@ -47,16 +51,17 @@ export class RunAdmission implements Member {
   readonly lanes: ClosureLanes
   readonly #stopping = new AbortController()
   /**
-   * Aborts the calls that store or withdraw an offer. It is separate from `#stopping`, because these calls must
-   * continue during a shutdown. Otherwise the offered slot would stay taken until its lease expires.
+   * Aborts the store calls that offer a concurrency slot to a run, or take the offer back. It is separate from
+   * `#stopping`, because these calls must continue during a shutdown. Otherwise the offered slot would stay taken until
+   * its lease expires.
    */
   readonly #calls = new AbortController()
   readonly #offers = new Set<Promise<unknown>>()
   readonly #watch: OutcomeWatch<unknown>
   readonly #ended: Promise<unknown>
   /**
-   * The value of `waiting.turns` when this worker last released a ticket. The worker claims no further ticket until
-   * that counter moves, or it has capacity.
+   * How many waiting runs this worker had resumed (`waiting.turns`) when it last declined to admit a queued run. The
+   * worker considers no further queued run until it resumes another waiting run, or has free capacity.
    */
   #refusedInTurn = -1
 
@@ -119,8 +124,8 @@ export class RunAdmission implements Member {
       await commit(delivery, async () => [{ queue: turns.queue.name, message }])
       return
     }
-    // Stop managing this claim. From here on, a renewal or a release by this worker could take the concurrency slot
-    // away from a run that has begun.
+    // This claim becomes the run's concurrency slot, so stop renewing it, and never release it automatically. Either
+    // could take the slot away from a run that has begun.
     delivery.held.handOver()
     const { spare, waiting, options } = this.lanes
     if (
@@ -151,8 +156,8 @@ export class RunAdmission implements Member {
   }
 
   /**
-   * Withdraws an unanswered offer at shutdown. Otherwise its ticket would stay claimed until the lease expires,
-   * although there may be no worker left to process the offer.
+   * At shutdown, takes back the offer of a concurrency slot that the run has not processed yet. There may be no worker
+   * left to process the offer, and the slot would then stay taken until its lease expires.
    */
   async #withdraw(run: string, offer: string, ticket: string, token: string): Promise<void> {
     const { records, turns } = this.host
@@ -164,15 +169,16 @@ export class RunAdmission implements Member {
       else if ((await records.queue.request((driver, call) => driver.cancel(offer, call), { signal })) !== 'cancelling')
         break
     }
-    // With the offer gone, no activation can give this slot to the run any more. So the record now shows reliably
-    // whether the run took it.
+    // The offer message is gone, so the run can no longer accept this slot. The run's stored state therefore shows
+    // reliably whether the run has accepted it.
     const [record] = await records.read<RunRecord>([run], signal)
     if (record?.turn?.ticket !== ticket || !record.turn.hasPlace) await turns.release(ticket, token, signal)
   }
 
   /**
-   * Looks for concurrency slots that are held although their run no longer uses them, and sends offers that free them.
-   * A worker of version 0.4.0 ends a run without freeing its slot. Resolves to whether it found such a slot.
+   * Looks for concurrency slots that are held although their run no longer uses them, and sends each such run a message
+   * that makes it free the slot. A worker of version 0.4.0 ends a run without freeing its slot. Resolves to whether it
+   * found such a slot.
    */
   async #checkPlaces(): Promise<boolean> {
     const { records, turns } = this.host

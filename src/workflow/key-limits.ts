@@ -29,8 +29,8 @@ export async function* listKeyLimits(turns: Turns): AsyncGenerator<KeyLimitsEntr
 }
 
 /**
- * Opens the ticket queue, or resolves to `false` if the workflow does not use one. Reads the stored settings, because
- * another process may just have set the workflow's first limit.
+ * Opens the second queue with which a workflow enforces its limits, or resolves to `false` if the workflow does not use
+ * one. Reads the stored settings, because another process may just have set the workflow's first limit.
  */
 async function openTickets(turns: Turns): Promise<boolean> {
   const isOn = turns.isOn || isMarked(await turns.records.queue.call((driver) => driver.settings({})))

@@ -75,7 +75,7 @@ export function loadEnd(report: Report, codec: Codec<unknown> | undefined): End 
   return report.state === 'done' ? { state: 'done', result: loadValue(report, codec) } : showEnd(report)
 }
 
-/** Converts a stored report into the public `End`, without the internal fields. */
+/** Converts a stored outcome into the public `End`, without the internal fields. */
 export function showEnd(report: Report, codec?: Codec<unknown>): End {
   if (report.state === 'done') return { state: 'done', result: showValue(report, codec) }
   const { state, reason, hasTakenEffect } = report

@@ -15,8 +15,9 @@ import { withPendingValue } from './pending-values.ts'
 import type { StepTrouble } from './step-troubles.ts'
 
 /**
- * Returns the outages and retries of a run's `run.do` steps, from the record alone. Their `queue` is the workflow's own
- * queue. A retry's `error` is empty, because only the history has it.
+ * Returns the `run.do` steps of a run that are waiting out an outage or waiting for a retry, without reading the run's
+ * history. In each result, `queue` is the workflow's own queue. The `error` of a retry is empty, because only the
+ * history has it.
  */
 export function troublesOfClosures({ name: queue }: Records, { record }: ListedRun): StepTrouble[] {
   if (record.end || record.error !== undefined) return []

@@ -16,7 +16,7 @@ export class PartCache {
     return this.#texts.get(key)
   }
 
-  /** Adds a part, and evicts the oldest parts if the cache is full. */
+  /** Caches the text of one stored history message, and evicts the oldest entries if the cache is full. */
   add(key: string, text: string): void {
     if (this.#texts.has(key)) return
     this.#texts.set(key, text)

@@ -27,8 +27,8 @@ export interface MapProgress {
 
 export class Progress {
   /**
-   * The last progress that was emitted for each map. `'ended'` suppresses further events, because a record that lags
-   * behind its checkpoints may still list the map as open.
+   * The last progress that was emitted for each map. `'ended'` suppresses further events, because the run's stored
+   * state can lag behind its history, and may still list the map as unfinished.
    */
   readonly #told = new Map<string, { readonly ended: number; readonly at: number } | 'ended'>()
 

@@ -36,8 +36,8 @@ export function queuedOf(record: RunRecord): Queued | undefined {
 }
 
 /**
- * Like `queuedOf`, but gets the details by asking the store about the run's ticket, or about its delayed record if it
- * has no ticket.
+ * Like `queuedOf`, but also asks the store for details. It inspects the message with which the run waits for a
+ * concurrency slot (its *ticket*), or the run's own delayed message if the run has no ticket.
  */
 export async function explainQueued(
   { records, turns }: Host,

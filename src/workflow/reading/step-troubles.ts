@@ -47,8 +47,8 @@ export type StepTrouble = { readonly step: string; readonly queue: string } & Ca
 type Cause =
   | { readonly kind: 'outage'; readonly error: string; readonly since: number }
   /**
-   * The step's message is being retried. For a map, `inputs` estimates how many of the inputs around its oldest open
-   * inputs have failed and succeeded.
+   * The step's message is being retried. For a map, `inputs` estimates how many inputs have failed and how many have
+   * succeeded, from a sample that starts at the map's oldest unfinished input.
    */
   | { readonly kind: 'retry'; readonly error: string; readonly failures: number; readonly inputs?: LatestWork }
   | { readonly kind: 'blocked'; readonly error: string }
@@ -143,8 +143,9 @@ class StepReader {
     const found = await Promise.all(open.map(inspect))
     const failed = open.filter((_, at) => found[at] && found[at].state !== 'dead' && found[at].attempt > 1)
     const span = failed.length === 0 ? 0 : Number(failed.at(-1)?.index) - Number(failed[0]?.index) + 1
-    // Bad inputs may be adjacent, so also count the later inputs that have ended as successes. If the whole sample has
-    // failed, scale that count down to the sample's share of the open inputs.
+    // The sample has only the oldest unfinished inputs, and bad inputs may be adjacent. So the later inputs that have
+    // ended are counted as successes too. If the whole sample has failed, more inputs may be failing than it shows, so
+    // the successes are scaled down by the sample's share of all unfinished inputs.
     const share = failed.length < MAP_SAMPLE ? 1 : MAP_SAMPLE / (step.sent - step.ended)
     const behind = share * (step.ended - (open[0]?.index ?? 0))
     return { failed: failed.length, succeeded: Math.max(span - failed.length, behind) }

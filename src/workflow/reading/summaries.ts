@@ -17,8 +17,8 @@ type Runs = AsyncIterable<ListedRun> | Iterable<ListedRun>
  * Yields the runs that match the filter, newest first.
  *
  * The index knows only the outages of `run.do` callbacks, so the `outage` filter must also examine all other open runs.
- * With a budget, those runs come last, because they could use it up. For the same reason, the runs in `likely` come
- * first.
+ * If the listing has a limit on its work, those runs come last, because examining them could exhaust the limit. The
+ * runs in `likely` come first, so that they are found before the limit is reached.
  */
 export async function* listSummaries(
   reader: ListReader,

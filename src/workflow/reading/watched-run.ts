@@ -19,19 +19,19 @@ const MAX_POLL_MS = 1_000
 /** The maximum polling interval in virtual time, where a test may simulate weeks. */
 const MAX_VIRTUAL_POLL_MS = 3_600_000
 const PARTS_PER_READ = 16
-/** Stands in for the text of a part that is not in the store. */
+/** Stands in for the text of a history message that is not in the store. */
 const MISSING = ''
 
 /** The result of one poll. */
 export interface Poll {
   readonly record: RunRecord | undefined
   /**
-   * The number after that of the last known history part. With checkpoints, it can be higher than the record's
-   * `nextPart`.
+   * One more than the number of the last known history message. It can be higher than `nextPart` in the run's state,
+   * because a worker may store history ahead of the state.
    */
   readonly nextPart: number
   readonly answeredAt: number
-  /** When a poll last found a new history part. */
+  /** When a poll last found new history events. */
   readonly changedAt: number
   /** When a poll last found that a map had made progress. */
   readonly progressAt: number
@@ -43,7 +43,7 @@ export class WatchedRun {
   readonly id: string
   readonly cache: PartCache
   readonly #closing = new AbortController()
-  /** The reads of older parts that are in flight, so that watchers can share them. */
+  /** The reads of older history messages that are in flight, so that watchers can share them. */
   readonly #blocks = new Map<string, Promise<string[]>>()
   #polling: Promise<Poll> | undefined
   #last: Poll | undefined
@@ -55,8 +55,8 @@ export class WatchedRun {
   }
 
   /**
-   * Resolves to a poll for a new watcher. A recent poll is reused only if it found the run open, because a missing or
-   * ended run may have been started or retried since.
+   * Resolves to the run's current state for a new watcher. A recent poll's result is reused only if it showed an
+   * unfinished run, because a missing or ended run may have been started or retried since.
    */
   async firstPoll(): Promise<Poll> {
     const earlier = await (this.#polling ?? this.#last)
@@ -70,15 +70,15 @@ export class WatchedRun {
   }
 
   /**
-   * Resolves to the JSON of one or more consecutive parts, starting at `from` and ending before `to`. The list is empty
-   * if the part `from` is missing.
+   * Resolves to the JSON of one or more consecutive *parts* (the numbered messages that store a run's history),
+   * starting at `from` and ending before `to`. The list is empty if the part `from` is missing.
    */
   async readParts(record: RunRecord, from: number, to: number): Promise<string[]> {
     if (from >= to) return []
     const cached = this.cache.get(keyOf(record, from))
     if (cached !== undefined) return upToMissing([cached])
-    // Align the blocks to fixed part numbers, so that watchers which resume at different events still share their
-    // reads.
+    // Read history messages in blocks with fixed boundaries, so that watchers which resume at different events still
+    // share their reads.
     const start = from - (from % PARTS_PER_READ)
     const end = Math.min(to, start + PARTS_PER_READ)
     const key = keyOf(record, end)
@@ -99,7 +99,7 @@ export class WatchedRun {
     return this.#polling
   }
 
-  /** Reads the record and the next history parts in one call. */
+  /** Reads the run's state and the next messages of its history in one call. */
   async #readChanges(): Promise<Poll> {
     const last = this.#last
     const from = last?.nextPart ?? 0
@@ -149,8 +149,8 @@ export class WatchedRun {
 }
 
 /**
- * The cache key of a part. It includes the run's tag, which a restart changes, so that the cache does not keep serving
- * parts that the restart deletes.
+ * The cache key of one history message. It includes the run's random `tag`, which `run.restart()` changes, so that the
+ * cache stops serving the history that the restart deletes.
  */
 function keyOf({ tag }: RunRecord, part: number): string {
   return `${tag}/${part}`

@@ -14,7 +14,10 @@ export class Changes {
   readonly #retired = new Set<string>()
   #newEvents: Changed[] = []
 
-  /** `earlier` has the results that the same code gets when it replays the passes before each retry of the run. */
+  /**
+   * For a run that has been retried, `earlier` has the `run.changed()` results that the current code gets when it
+   * replays the history from before each retry.
+   */
   constructor(history: History, earlier: readonly Changes[]) {
     this.history = history
     this.earlier = earlier
@@ -22,8 +25,8 @@ export class Changes {
 
   /**
    * Returns the result of `run.changed(name)`. `position` is the history position of the last event that the function
-   * has received. If a step or an undo was recorded after that position, old code has already passed this call, and the
-   * result is `false`.
+   * has received. If the history has a step or an undo after that position, code without this call has already run past
+   * this point. The result is then `false`, so that the run stays on the old branch.
    */
   answer(name: string, position: number): boolean {
     const recorded = this.history.changes.get(name)
@@ -35,8 +38,9 @@ export class Changes {
   }
 
   /**
-   * Records the change as taken, for workers whose code still calls `run.changed(name)`. The event is not binding, so
-   * code without either call can also continue the run.
+   * Implements `run.retire(name)`. Records that this run takes the new branch, so that a worker whose code still calls
+   * `run.changed(name)` gets `true`. The event does not require any such call, so code that has neither call can also
+   * continue the run.
    */
   retire(name: string): void {
     this.#retired.add(name)
@@ -61,7 +65,10 @@ export class Changes {
     return this.#newEvents.splice(0)
   }
 
-  /** Whether old code has not passed this call yet, neither in the current pass nor in a pass before a retry. */
+  /**
+   * Whether the run has never gone past this point of the function with old code, which lacked the `run.changed()`
+   * call. The history from before a retry counts too.
+   */
   #isUnpassed(name: string, position: number): boolean {
     return this.history.lastTrace <= position && this.earlier.every((changes) => changes.#answers.get(name) !== false)
   }

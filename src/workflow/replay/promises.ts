@@ -139,8 +139,8 @@ function startHooks(): (() => void) | undefined {
  * Adds a rejection handler to the function's new and newly settled promises.
  *
  * A pending promise that already has a handler is skipped, because a second handler would cut off the function's async
- * stack trace. A settled promise is never skipped, because `hasHandler` can be wrong: an `await` of a plain value looks
- * like a handler of the enclosing function's promise.
+ * stack trace. A settled promise is never skipped, because `hasHandler` can be wrongly true. When an async function
+ * awaits a value that is not a promise, the hooks report that as a handler of the async function's own promise.
  */
 function guardPromises(): void {
   const promises = [...made.filter((promise) => !promise[LINK]?.hasHandler), ...settled]

@@ -15,7 +15,7 @@ interface Wait {
 
 export class TakenValues {
   readonly promises: FunctionPromises
-  /** The waits that are open, or whose value the function has not used yet. */
+  /** The `run.waitFor` and `run.receive` steps that are still waiting, or whose value the function has not used yet. */
   readonly #waits = new Map<string, Wait>()
   readonly #latestByValueName = new Map<string, string>()
 

@@ -17,19 +17,25 @@
 import { type CallSite, isSameCallSite } from './stack.ts'
 
 interface Draw {
-  /** The number of draws before this one in its pass. */
+  /** How many times the function had called `run.uuid()` before this call, in the same execution. */
   readonly index: number
   readonly site: CallSite
-  /** The name of the step whose end has led to the draw. */
+  /** The name of the step whose result resumed the function just before this `run.uuid()` call. */
   readonly cause: string
-  /** The draw of an earlier pass that has the same cause and call site. */
+  /** A `run.uuid()` call from before a retry that has the same `cause` and the same call site. */
   readonly guess: Draw | undefined
   seed: string
-  /** The name of the owner, without its number. */
+  /**
+   * The name of the next step with side effects after this `run.uuid()` call, without a suffix such as `#2`. That step
+   * is assumed to use the UUID.
+   */
   owner?: string
-  /** How many UUIDs were drawn together at this call site, as in `rows.map(() => run.uuid())`. */
+  /** How many UUIDs were generated together at this call site, as in `rows.map(() => run.uuid())`. */
   size?: number
-  /** The function has awaited something between the draw and its owner, so the owner may belong to a parallel path. */
+  /**
+   * The function has awaited something between this `run.uuid()` call and the step in `owner`, so that step may belong
+   * to a parallel branch that does not use the UUID.
+   */
   isDetached?: boolean
 }
 
@@ -40,15 +46,22 @@ export class Uuids {
   /** A list of UUIDs has a different length than before the retry, so none of its UUIDs could be matched. */
   isInDoubt = false
   readonly #settled: readonly Draw[]
-  /** The passes before this one that have begun steps after their failure. */
+  /**
+   * The UUIDs of the executions before each retry. Only executions that began further steps after their failure are
+   * included.
+   */
   readonly #earlier: readonly Uuids[]
-  /** The draws of those passes that this pass has not matched, by their causes and by their owners. */
+  /**
+   * The `run.uuid()` calls from before a retry that have no counterpart in this execution yet. They are indexed both by
+   * the step before them and by the step that used them.
+   */
   readonly #unmatched = new Map<string, Set<Draw>>()
   readonly #ownerless: Draw[] = []
 
   /**
-   * `earlier` has the UUIDs of earlier passes, and is empty if seeds are simply counted. `settled` has the corrected
-   * draws from a replay of this pass that guessed wrong.
+   * `earlier` has the UUIDs from before each retry. If it is empty, the seeds are simply 0, 1, 2 and so on. If a
+   * previous replay has given the function a wrong UUID, `settled` has the corrected `run.uuid()` calls from that
+   * replay.
    */
   constructor(earlier: readonly Uuids[], settled: readonly Draw[] = []) {
     this.#settled = settled
@@ -69,9 +82,9 @@ export class Uuids {
   }
 
   /**
-   * Assigns the draws since the last step call to `owner`, and checks their guesses. `owner` is empty at the end of the
-   * function. A step that `repeats` may have the same name in every iteration of a loop, so only the cause can identify
-   * its draws.
+   * Records that the step `owner` uses the UUIDs that were generated since the last step call, and checks whether they
+   * got the right seeds. `owner` is empty at the end of the function. A step that `repeats` may have the same name in
+   * every iteration of a loop, so its UUIDs can only be identified by the step before them (`cause`).
    */
   assignTo(owner: string, cause = '', repeats = false): void {
     const originOf = (draw: Draw): string => [draw.cause, ...draw.site.map(({ at }) => at)].join()
@@ -93,8 +106,9 @@ export class Uuids {
   }
 
   /**
-   * Returns the seed of the matched draw, or else a new seed. A new seed is the plain count unless an earlier pass has
-   * used that count, because a worker of 0.19.0 only counts.
+   * Returns the seed of `match`, the corresponding `run.uuid()` call from before a retry, or else a new seed. A new
+   * seed is the call's index, unless that seed was already used before the retry. The index is preferred because a
+   * worker of version 0.19.0 always uses it.
    */
   #seedOf(index: number, match: Draw | undefined): string {
     const isTaken = this.#earlier.some(({ draws }) => index < draws.length)

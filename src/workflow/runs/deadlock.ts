@@ -13,8 +13,8 @@ import { Ids, type Read, type RunRecord } from '../stored/record.ts'
 import { turnsQueueOf } from '../turns.ts'
 
 /**
- * How many slot holders the search follows. In a deadlock all holders are waiting, so a sample is enough to find the
- * cycle.
+ * How many of the runs that hold concurrency slots the deadlock search follows. In a deadlock all of them are waiting,
+ * so a sample is enough to find the cycle.
  */
 const PLACES_SEARCHED = 25
 
@@ -22,8 +22,8 @@ export interface FoundRun {
   readonly id: string
   readonly record: RunRecord
   /**
-   * The found run is not a descendant of the searching run. It was reached through another run, whose slot a descendant
-   * needs.
+   * The found run is not a descendant of the run that searches for a deadlock. Instead, a descendant needs the
+   * concurrency slot of some other run, and the search has reached the found run through that other run.
    */
   readonly isInCircle?: boolean
 }
@@ -45,7 +45,10 @@ async function limitOf(
     : undefined
 }
 
-/** Whether the activation's run holds a concurrency slot that `other`, a run of the same workflow, is waiting for. */
+/**
+ * Whether the run that is being processed holds a concurrency slot that `other`, a run of the same workflow, is waiting
+ * for.
+ */
 export async function holdsBack(activation: Activation, other: RunRecord): Promise<boolean> {
   const limit = await limitOf(activation, activation.host.records.name, other)
   return limit === 'maxClaimed' || (limit === 'perKey' && other.key === activation.record.key)
@@ -92,7 +95,8 @@ async function holdersOf(activation: Activation, queue: string, queued: RunRecor
   const onTickets = <R>(verb: (driver: WholeDriver) => Promise<R>) => call(activation, turnsQueueOf(queue), verb)
   const { items } = await onTickets((driver) => driver.list('claimed', { limit: PLACES_SEARCHED }))
   const tickets = items.filter(({ key }) => limit === 'maxClaimed' || key === queued.key).map(({ bytes }) => bytes)
-  // The listing cannot filter by key, and may miss this key's holders. But `inspect` names one of them in `blockedBy`.
+  // The listing of claims cannot filter by key, so it may miss the runs that hold this key's concurrency slots. But
+  // `inspect` names one of them in `blockedBy`.
   const waiting = await onTickets((driver) => driver.inspect(queued.turn?.ticket as string))
   const blocker = waiting?.state === 'ready' ? waiting.blockedBy : undefined
   const named = blocker === undefined ? [] : await onTickets((driver) => driver.read([blocker]))

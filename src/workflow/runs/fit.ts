@@ -12,8 +12,8 @@ import { hasEffects } from '../stored/step.ts'
 export interface Misfit {
   readonly error: unknown
   /**
-   * The code and the run are on different sides of a `run.changed`, so even the undos that the code registers are wrong
-   * for this run.
+   * This worker's code and the run's history disagree about a `run.changed()` call. So even the undos that this code
+   * registers are wrong for the run.
    */
   readonly isOtherVersion?: true
 }
@@ -62,8 +62,8 @@ export function mayEndWithoutFunction(record: RunRecord, history: History, isOth
 }
 
 /**
- * Whether the run certainly has no undo: none is registered, and the function has already continued past every step
- * with side effects, so none can be about to be registered.
+ * Whether the run certainly has no undo. None may be registered, and the function must already have continued past
+ * every step with side effects. Otherwise it might be about to call `run.undo()` for such a step.
  */
 function hasNothingToUndo({ steps }: RunRecord, { undos, replayEvents, lastBegin }: History): boolean {
   const unseen = replayEvents.flatMap((event) =>

@@ -32,8 +32,9 @@ const CHILDREN_PER_READ = 10
 const CHILDREN_SEARCHED = 1_000
 
 /**
- * Gives up or passes on the run's concurrency slot if necessary. Call it at the end of each activation of a run that
- * uses tickets. With `isThorough`, it searches more children, and also looks for indirect deadlocks.
+ * Gives up or passes on the run's concurrency slot if necessary. Call it after processing each message of a run that is
+ * subject to the workflow's limits. With `isThorough`, it searches more children, and also looks for indirect
+ * deadlocks.
  */
 export async function passPlaceOn(activation: Activation, isThorough: boolean): Promise<void> {
   const { record, host, openSteps, sentTo } = activation
@@ -61,8 +62,8 @@ async function stepAsideIfNeeded(activation: Activation, isThorough: boolean): P
 }
 
 /**
- * Finds a child that needs this run's slot. Also returns an heir that has itself stepped aside, because one of that
- * heir's descendants needs a slot.
+ * Finds a child run that needs this run's concurrency slot. Also returns a child that could take over the slot
+ * (`isHeir`), but has given up its own slot because one of its descendants needs it.
  */
 async function findHeldChild(activation: Activation, max: number): Promise<FoundRun | undefined> {
   const freeKeys = new Set<string | undefined>()
@@ -71,7 +72,8 @@ async function findHeldChild(activation: Activation, max: number): Promise<Found
     const { record } = child
     const isItsHeir = isHeir(activation, record)
     if (isItsHeir && isAside(record)) return child
-    // Lend to a child that is not an heir only if no earlier child is active. Otherwise the parent, which queues again,
+    // A child that cannot simply take over the parent's slot, because it has another key, gets the slot only if no
+    // earlier child is active. After lending to such a child, the parent queues for a slot again. Without this rule, it
     // would get every slot that becomes free, and pass each to its own children.
     const mayLend = isItsHeir || !hasLent
     if (mayLend && waitsForPlace(record) && !freeKeys.has(record.key)) {
@@ -93,8 +95,8 @@ async function stepAsideFor(activation: Activation, held: FoundRun, mustQueue: b
 }
 
 /**
- * Decides who gets the slot next: one of the run's children, or the run itself. Call it for a run that has stepped
- * aside and has no ticket.
+ * Decides who gets a lent concurrency slot next: one of the run's children, or the run itself. Call it for a run that
+ * has given up its slot for a child, and is not queued for a new one.
  */
 async function chooseNextHolder(activation: Activation): Promise<void> {
   const { host, openSteps, context } = activation
@@ -111,8 +113,8 @@ async function chooseNextHolder(activation: Activation): Promise<void> {
 }
 
 /**
- * Moves a run's ticket to the front of the queue. A ticket that was already moved keeps its position, because otherwise
- * parents could push each other's children back for ever.
+ * Moves a run to the front of the line for a concurrency slot. A run that was already moved keeps its position, because
+ * otherwise parents could push each other's children back for ever.
  */
 async function putFirst(activation: Activation, { id, record }: FoundRun): Promise<void> {
   const { queue } = activation.host.turns

@@ -25,7 +25,10 @@ import { childQueuedMessage, hasBegun, type RunRecord } from '../stored/record.t
 import { hasEffects } from '../stored/step.ts'
 import { type Offer, offerMessage, passedPlaceMessage, ticketMessage } from '../turns.ts'
 
-/** How often a queued run wakes up by itself, in order to replace its ticket if that was deleted. */
+/**
+ * How often a queued run wakes up by itself, in order to replace the message with which it waits for a concurrency slot
+ * (its *ticket*), in case that message was deleted.
+ */
 export const RECHECK_MS = 3_600_000
 
 export function wantsTicket(record: RunRecord | undefined, { ticket }: Offer): boolean {
@@ -56,43 +59,48 @@ export function mayBeginSteps(activation: Activation, calls: readonly Call[]): b
   return false
 }
 
-/** Accepts an offered concurrency slot. Call it only if the offer is for the run's current ticket. */
+/**
+ * Accepts an offered concurrency slot. Call it only if the offer names the run's current *ticket* (the message with
+ * which it waits for a slot).
+ */
 export async function onOffer(activation: Activation, { ticket, token }: Offer): Promise<void> {
   const { record, editor, host, context } = activation
   const isHeld = token !== undefined && (await host.turns.hold(ticket, token, context))
   if (record.turn?.hasPlace) return
   if (isHeld) editor.setTurn({ ticket, hasPlace: true })
-  // An offer without a token comes from `#checkPlaces`: the ticket is claimed, but a worker of version 0.4.0 dropped
-  // the real offer. The run needs a new ticket.
+  // An offer without a claim token comes from `#checkPlaces` in `admission.ts`. It means that a slot is reserved for
+  // this run, but a worker of version 0.4.0 dropped the message with the token. The run must free that slot, and queue
+  // again.
   else if (token === undefined) leavePlace(activation, record.turn?.isUnderWay)
   else return
   // This run may have taken the last free slot, so the parent must check whether its own slot now blocks the next
   // child.
   wakeParent(activation)
   activation.mustReplay = true
-  // Start the callbacks from this activation, so that the worker knows its remaining capacity before it makes the next
-  // offer.
+  // Start the callbacks right after this ack, instead of at the run's next message. The worker then knows its remaining
+  // capacity before it admits the next queued run.
   activation.closureMode = 'background'
 }
 
 /**
- * Gives up the run's ticket. An ack cannot delete the ticket, so it stores an offer for it. The handler of that offer
- * sees that the ticket is unwanted, and frees it.
+ * Gives up the run's concurrency slot, or its position in the line for one. Either is a message (the *ticket*), and an
+ * ack cannot delete another message. So the ack enqueues an offer of that ticket. The handler of the offer sees that
+ * the run no longer wants the ticket, and deletes it.
  */
 export function leavePlace(activation: Activation, stepsAside?: true): void {
   const { record, editor, host, run } = activation
   const ticket = record.turn?.ticket
-  // The slot may have been lent by the parent. So send the offer to the parent, which chooses the next holder before
-  // the slot is freed.
+  // The slot may have been lent by the parent. So send the message that frees the slot to the parent, which chooses the
+  // next holder before the slot is freed.
   const to = (stepsAside ? undefined : parentOf(host, record)?.run) ?? run
   if (ticket !== undefined) activation.carry({ queue: host.records.name, message: offerMessage(to, { ticket }) })
   if (record.turn || host.turns.isOn) editor.setTurn({ isUnderWay: stepsAside })
 }
 
 /**
- * Frees a ticket that its run does not want. A child's ticket may represent a slot that an ancestor has lent, even if
- * the child ended before the offer arrived. So such a ticket is passed up to the parent, which first chooses the next
- * holder.
+ * Handles the offer of a concurrency slot that the run no longer wants, by freeing the slot. For a child run, an
+ * ancestor may have lent that slot, even if the child ended before the offer arrived. So the offer is passed up to the
+ * parent, which chooses the next holder before the slot is freed.
  */
 export async function onUnwantedOffer(
   host: Host,
@@ -111,7 +119,10 @@ export function isUnderWay({ turn }: RunRecord): boolean {
   return Boolean(turn?.hasPlace || turn?.isUnderWay)
 }
 
-/** Enqueues the run's ticket. If the ticket already exists, the store keeps it in its current position. */
+/**
+ * Puts the run in line for a concurrency slot, by enqueuing its *ticket* message. If the ticket already exists, it
+ * keeps its position.
+ */
 export function queueUp(activation: Activation, delayMs: number): void {
   const { record, editor, host, run } = activation
   if (record.turn?.ticket === undefined) editor.setTurn({ ...record.turn, ticket: newSecret() })
@@ -125,7 +136,7 @@ export function queueUp(activation: Activation, delayMs: number): void {
 
 /**
  * Wakes the parent, so that it checks whether a child needs its slot. The later children of a large map skip this,
- * because the reports of earlier children wake the parent anyway.
+ * because the results of earlier children wake the parent anyway.
  */
 export function wakeParent(activation: Activation): void {
   const { host, record } = activation

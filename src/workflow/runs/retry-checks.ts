@@ -43,7 +43,8 @@ function refusalOf(history: History, step: string, failed: string[], repeat?: re
   if (!failed.includes(step)) return `it has no failed input. The steps with failures are: ${listOf(failed)}`
   const later = stepsAfter(history, step).filter(({ kind }) => kind !== 'sleep')
   const names = [...new Set(later.map(({ name }) => withoutNumber(name)))]
-  // The calls of a loop that share a name get numbers, and the retry could not tell which result belongs to which call.
+  // Steps that share a name, as in a loop, are only distinguished by numbers such as `pay#2`. The retry could not tell
+  // which stored result belongs to which of those calls.
   const isOfLoop = (name: string) => history.allEnded.some((each) => each.name === `${name}#2` && hasEffects(each))
   const ofLoop = names.find((name) => !repeat?.includes(name) && isOfLoop(name))
   if (ofLoop !== undefined)

@@ -19,8 +19,8 @@ export function callsWithRoom(replay: Replay, open: readonly Step[]): Call[] {
     return room[sort] >= 0
   }
   for (const step of open) takeRoom(step)
-  // A wait whose value has already arrived ends immediately, so it may exceed the limit. Each value name lets one such
-  // wait through.
+  // A step that waits for a value which has already arrived ends immediately, so it may begin despite the limit on
+  // unfinished steps. That exception applies to one step for each value name.
   const values = new Set([...replay.history.unread.values()].map(({ kind, name }) => `${kind} ${name}`))
   const takeValue = (call: Call): boolean => valueNamesOf(call).some((name) => values.delete(`${call.kind} ${name}`))
   return replay.unbegun().filter((call) => takeRoom(call) || takeValue(call))

@@ -14,7 +14,10 @@ import { slotId } from './target.ts'
 import { Timetable } from './timetable.ts'
 import { NEVER } from './timing.ts'
 
-/** The bytes that a timer's ack needs for the cursor, the timetable and the ids. */
+/**
+ * The bytes to reserve for bookkeeping in the ack that fires a schedule: the last sent occurrence, the timetable and
+ * the message ids.
+ */
 const RESERVE_BYTES = 32 * 1024
 
 interface Arguments {
@@ -51,7 +54,8 @@ export class Draft {
   definitionWith(message: NewMessage): Definition {
     const text = JSON.stringify({ queue: this.recipient.queue.name, message: pack(message), options: this.#options })
     const size = Buffer.byteLength(text)
-    // The payload counts twice, because a timer's ack stores both the definition and a message.
+    // The payload counts twice, because firing a schedule stores both the schedule's definition and the message to
+    // send, in one ack.
     const bytes = 2 * size + RESERVE_BYTES
     const { maxBatchBytes } = this.#records.queue.backend.features
     if (bytes > maxBatchBytes) throw new LimitError('maxBatchBytes', maxBatchBytes, bytes)

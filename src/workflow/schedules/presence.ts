@@ -11,8 +11,8 @@ import { PULSE, type ScheduleStore } from './store.ts'
 
 const BEAT_MS = 40_000
 /**
- * The delay of the pulse. Together with `UNTAKEN_MS` it is under a minute, so a missing worker is detected within a
- * minute.
+ * How far each worker heartbeat postpones the delayed message (the *pulse*) that shows that a worker is alive. Together
+ * with `UNTAKEN_MS` it is under a minute, so a missing worker is detected within a minute.
  */
 const PULSE_MS = 50_000
 /**
@@ -45,7 +45,7 @@ export class Presence {
     const delayMs = rarePollMs(clock, BEAT_MS, clock.now() - this.#startedAt)
     this.#timer?.stop()
     this.#timer = clock.after(delayMs, () => void this.beat(), { upkeep: 'poll' })
-    // Write no pulse in virtual time. A test may simulate years, and no other process reads its store.
+    // Write no heartbeat message in virtual time. A test may simulate years, and no other process reads its store.
     const hadPulse = clock === REAL_CLOCK && (await this.#putOffPulse().catch(() => false))
     if (hadPulse && !isFirst) return
     if (await this.#store.hasLostAll(signal).catch(() => false)) warnings.warn('schedules-gone')
@@ -59,7 +59,7 @@ export class Presence {
     this.#stopping.abort()
   }
 
-  /** Postpones the pulse, and resolves to whether it already existed. */
+  /** Postpones the heartbeat message (the *pulse*), and resolves to whether that message already existed. */
   async #putOffPulse(): Promise<boolean> {
     const { records } = this.#store
     const { signal } = this.#stopping
@@ -70,8 +70,8 @@ export class Presence {
 }
 
 /**
- * Whether records are due, and no worker is claiming them. While the pulse is still delayed, the result is `false`, so
- * that the short gap of a deploy raises no alarm.
+ * Whether schedules are due, and no worker is claiming them. The result is `false` until the workers' last heartbeat
+ * has expired, so that the short gap of a deploy raises no alarm.
  */
 export async function hasNoWorker({ records: { queue } }: ScheduleStore): Promise<boolean> {
   const { claimed, oldestReadyAgeMs } = await queue.request((driver) => driver.stats())

@@ -14,8 +14,8 @@ import type { OpenQueue } from '../../engine/store/open-queue.ts'
 import type { ListedSchedule } from './listed.ts'
 
 /**
- * The delays before the two checks. The first detects a new schedule without a worker. The second comes after the
- * heartbeat has expired of a worker that this deploy has removed.
+ * The delays before the two checks. The first detects a new schedule without a worker. The second covers a deploy that
+ * has removed the last worker: by then, that worker's last heartbeat has expired.
  */
 const PAUSES_MS = [10_000, 80_000]
 

@@ -14,12 +14,20 @@ import type { Report } from '../../engine/claim/report.ts'
 import type { Activation } from '../activation/activation.ts'
 import type { FailedBlocks, Step } from '../stored/step.ts'
 
-/** Stored bitmaps depend on this number. */
+/**
+ * The maximum number of blocks into which a step's inputs are divided, for the bitmap of its failures. Stored bitmaps
+ * depend on this number.
+ */
 const BLOCKS = 4_096
-/** The length in base64 up to which an input stays in its report. */
+/**
+ * A failed input up to this length, in base64, is stored together with its error. A longer one gets a separate message.
+ */
 const MAX_INLINE_LENGTH = 4_096
 
-/** Returns the report in the form in which the run stores it. A large input is moved to a separate message. */
+/**
+ * Returns the reported outcome of one input in the form in which the run stores it. A large input is moved to a
+ * separate message.
+ */
 export function takeInput(activation: Activation, step: Step, index: number, report: Report): Report {
   const { input = '', ...rest } = report
   if (input.length <= MAX_INLINE_LENGTH) return report
@@ -28,7 +36,7 @@ export function takeInput(activation: Activation, step: Step, index: number, rep
   return { ...rest, isInputApart: true }
 }
 
-/** Returns the step's bitmap with one more failure. */
+/** Returns the step's bitmap of failed inputs, with the block that contains the input `index` marked. */
 export function withFailure({ total, failedBlocks }: Step, index: number): FailedBlocks {
   const { count = 0, bits = '0' } = failedBlocks ?? {}
   const bit = 1n << BigInt(blockOf(index, total))
@@ -38,7 +46,8 @@ export function withFailure({ total, failedBlocks }: Step, index: number): Faile
 /** Returns the indexes of the inputs that may have failed, in ascending order, starting at `from`. */
 export function possibleFailures({ total, sent, failures, failedBlocks }: Step, from: number): number[] {
   const indexes = Array.from({ length: Math.max(0, sent - from) }, (_, at) => from + at)
-  // An earlier release counts failures without marking their blocks. Then any input may have failed.
+  // An earlier release counted failures without marking them in the bitmap. If the bitmap covers fewer failures than
+  // the step has, any input may have failed.
   if (!failedBlocks || failedBlocks.count !== failures) return indexes
   const bits = BigInt(`0x${failedBlocks.bits}`).toString(2)
   return indexes.filter((index) => bits.at(-1 - blockOf(index, total)) === '1')

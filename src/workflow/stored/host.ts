@@ -10,7 +10,7 @@ import type { OpenQueue } from '../../engine/store/open-queue.ts'
 import type { Records } from '../records.ts'
 import type { Turns } from '../turns.ts'
 
-/** The queues and options of one `Workflow` object, which all its activations share. */
+/** The queues and options of one `Workflow` object, which are shared by all its runs. */
 export interface Host {
   readonly records: Records
   readonly codec: Codec<unknown> | undefined
@@ -32,18 +32,18 @@ export interface Host {
   queueNamed(name: string): OpenQueue<unknown>
 }
 
-/** The claim on the message that an activation is processing. */
+/** The claim on the message that a worker is processing for a run. */
 export interface ActivationContext {
   readonly delivery: RunDelivery
-  /** Resolves when the activation's ack has been stored. */
+  /** Resolves when the store has accepted the ack with the run's changes. */
   readonly stored: Promise<void>
-  /** Aborts the activation's calls to the store when the claim is over. */
+  /** Aborts the worker's store calls for this message when its claim has ended. */
   readonly signal: AbortSignal
 }
 
 /**
- * The delivery that middleware sees for an activation. The real message is internal, such as a record or a report, so
- * this class shows the run's id and headers instead.
+ * The delivery that middleware sees while a worker advances a run. The real message is internal, such as a timer or a
+ * step's outcome, so this class shows the run's id and headers instead.
  */
 export class RunDelivery extends DeliveryHandle<undefined> {
   override readonly headers: Readonly<Record<string, string>>

@@ -7,12 +7,15 @@ import type { Finding } from '../contract/monitoring/finding.ts'
 
 type Shown = Pick<Finding, 'severity' | 'sentence' | 'partOf'> & { readonly code: string }
 
-/** A main finding. `notes` holds the sentences of the findings that were merged into it. */
+/**
+ * A diagnosed problem (finding) as it is displayed. `notes` holds the sentences of the other findings that have the
+ * same cause.
+ */
 export type Banner<F> = F & { readonly notes: readonly string[] }
 
 /**
- * Groups findings by their `partOf` field. `findings` must be sorted by severity. Each banner takes the position and
- * the severity of its most severe finding.
+ * Merges findings that have the same cause, which their `partOf` field names, into one banner each. `findings` must be
+ * sorted by severity. Each banner takes the position and the severity of its most severe finding.
  */
 export function bannersOf<F extends Shown>(findings: readonly F[]): Banner<F>[] {
   const banners = new Map<F, Banner<F>>()

@@ -46,7 +46,10 @@ export async function readLastError(records: Records, run: ListedRun, step: stri
   return events.flatMap((event) => (event.type === 'requeued' && event.name === step ? event.reason : [])).at(-1) ?? ''
 }
 
-/** Reads the last events of a run's history, including checkpoints that the run's record does not count yet. */
+/**
+ * Reads the last events of a run's history, including events that a worker has stored without updating the run's state
+ * yet.
+ */
 async function readLastEvents(records: Records, { id, record }: ListedRun): Promise<HistoryEvent[]> {
   const { firstPart = 0, nextPart = 0, allowsCheckpoints } = record
   const reader = { ids: new Ids(records.name, id, record), read: records.read.bind(records) }

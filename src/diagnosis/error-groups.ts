@@ -14,7 +14,7 @@ export interface ErrorGroup<Sample> {
   readonly count: number
   readonly firstAt: number
   readonly lastAt: number
-  /** The item that was added to the group last. */
+  /** The message that was added to the group last. */
   readonly sample: Sample
 }
 

@@ -41,8 +41,9 @@ export async function measureRetries(
 }
 
 /**
- * Counts failures and successes among the latest runs. The step may lie between two long sleeps, so this also reads the
- * runs that started just before the newest failing run.
+ * Counts failures and successes among the latest runs. A run may sleep for a long time before and after the step, so
+ * the newest runs may not have reached the step. This therefore also reads the runs that started just before the newest
+ * failing run.
  */
 async function readLatest(records: Records, known: readonly Retry[], open: readonly ListedRun[]): Promise<LatestWork> {
   const newest = known.at(-1) as Retry
@@ -62,8 +63,9 @@ async function readLatest(records: Records, known: readonly Retry[], open: reado
   const [firstAt, lastAt] = [startOf((known[0] as Retry).run), startOf(newest.run)]
   const hasSucceeded = (run: ListedRun): boolean => {
     const { state, steps } = run.record
-    // Count a run that is still in the step as a success if it started between two failing runs. Work is tried in
-    // order, so its call has begun, and a success may take longer than a failure.
+    // Count a run that is still in the step as a success if it started between two failing runs. Runs are served in
+    // order, so its call must have begun too. It has not failed, and a successful call may simply take longer than a
+    // failing one.
     const isBetween = startOf(run) > firstAt && startOf(run) < lastAt
     return state === 'done' || steps.some((step) => step.index > index || (step.index === index && isBetween))
   }

@@ -9,7 +9,10 @@ import { outageOf } from '../engine/store/stored-wait.ts'
 import { groupOf, headlineOf } from './errors.ts'
 import { MINUTE_MS } from './words.ts'
 
-/** A summary of one sample: the newest dead letters, the next retries, or the first routed dead letters. */
+/**
+ * A summary of one sample: the newest dead letters, the next retries, or the first of the dead letters that
+ * `deadLetter({ to })` has moved into the queue.
+ */
 export interface Failures {
   readonly count: number
   /** `true` if the read stopped at its limit, so that `count` is a lower bound. */

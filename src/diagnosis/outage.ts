@@ -17,8 +17,10 @@ import { seenOf } from './seen.ts'
 import { age } from './words.ts'
 
 /**
- * Where a message can wait during an outage (`'lane'` is a worker's concurrency slot), ordered by how reliable the
- * advice is. For example, retrying a delayed message tests nothing while its queue cools down or all slots are waiting.
+ * Where a message can wait during an outage: behind a timed pause of its queue or key (`'cooldown'`), in a worker's
+ * concurrency slot (`'lane'`), as a delayed message, or in a running call. If messages wait in several places, the
+ * advice is based on the earliest in this list. For example, it would be useless to advise retrying a delayed message
+ * while the whole queue is paused.
  */
 const PLACES = ['cooldown', 'lane', 'delay', 'call'] as const
 
@@ -77,8 +79,8 @@ function placeOf({ state, attempt, log = [], claimedAt = 0 }: StoredMessage): Ou
 }
 
 /**
- * Picks one wait to represent all of `waits`. The result has the earliest `since` of the same outage, and the latest
- * `error` of the same key.
+ * Picks one of several waiting messages to represent them all in a finding. The result gets the earliest `since` among
+ * the messages with the same outage, and the latest `error` among those with the same key.
  */
 export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefined {
   const [first] = waits.toSorted(
@@ -93,7 +95,8 @@ export function leadingWait(waits: readonly OutageWait[]): OutageWait | undefine
 }
 
 /**
- * Returns the words that follow the verb "wait". A workflow step waits for a bug fix in the same way as for a service.
+ * Returns the words that follow the verb "wait" in a sentence about an outage. They name either a service or a bug fix,
+ * because a workflow step with a programming error is held in the same way as in an outage.
  */
 export function describeWait({ error }: Pick<StoredOutage, 'error'>): string {
   return looksLikeBug(error) ? 'for a bug to be fixed' : 'out an outage'
@@ -142,8 +145,8 @@ export function outageRemedy(
   storedKeys: readonly { readonly key: string }[] = [],
 ): Remedy {
   const cure = cureOf({ error })
-  // While a failing key is not blocked yet, its backlog waits as delayed messages. A retry would wake only one of them,
-  // whereas resuming the key wakes all.
+  // Until the store blocks a failing key, each of the key's messages waits separately as a delayed message. A retry
+  // would wake only one of them, whereas resuming the key wakes all.
   const isInBacklog = place === 'delay' && delayed > storedKeys.length && storedKeys.some((each) => each.key === key)
   if (place === 'cooldown' || isInBacklog)
     return {

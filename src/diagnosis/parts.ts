@@ -8,8 +8,9 @@ import { partsProgressIn } from '../engine/store/stored-wait.ts'
 import { amount, count } from './words.ts'
 
 /**
- * Returns a text such as `8,000 parts done, 3 set aside`. A resumable split counts across attempts. Any other split has
- * a count only while its message is claimed.
+ * Describes the progress of a message that an operator such as `flatMapPayload` has split into rows (*parts*), as in
+ * `8,000 parts done, 3 set aside`. If the operator saves its position in order to resume, the count covers all
+ * attempts. Otherwise there is a count only while the message is claimed.
  */
 export function describeParts({ progress, cursor }: Pick<StoredMessage, 'progress' | 'cursor'>): string | undefined {
   const kept = partsIn(cursor)

@@ -95,8 +95,8 @@ export async function sampleRunsWithSteps(records: Records, open: RunSample): Pr
 }
 
 /**
- * Thins a sample out to the oldest and the newest runs for each target queue, because each step with messages costs a
- * read. `runs` must be sorted oldest first.
+ * Reduces a sample to the oldest and the newest runs for each queue to which their steps have sent messages, because
+ * examining each such step costs a read. `runs` must be sorted oldest first.
  */
 export function spreadOverQueues(runs: readonly ListedRun[]): RunSample {
   const byQueues = Map.groupBy(runs, ({ record }) => record.steps.flatMap(({ queue }) => queue || []).join())

@@ -69,8 +69,8 @@ export async function findStepTroubles(records: Records, sample: RunSample): Pro
 }
 
 /**
- * Picks the step that has failed most often, and words its finding. Returns no words if the retries are too harmless to
- * report.
+ * Picks the step that has failed most often, and builds the text of its finding. Returns no text if the retries are too
+ * harmless to report.
  */
 async function judge(records: Records, retries: readonly Retry[], sample: RunSample): Promise<[Held, Words?]> {
   const worst = retries.reduce((one, other) => (other.failures > one.failures ? other : one))

@@ -16,8 +16,8 @@ import type { WorkerState } from '../engine/reports/worker-state.ts'
  */
 const MIN_OVERLAP_MS = 10_000
 /**
- * A worker whose calls all fail makes probe calls more often than this, so an older failure no longer counts as
- * current.
+ * A worker whose calls all fail tests its service more often than this. So if its last failure is older, the worker no
+ * longer counts as currently failing.
  */
 const MAX_SILENCE_MS = 60_000
 /**
@@ -55,8 +55,9 @@ export function findBrokenWorkers(reports: readonly Reported[]): BrokenWorker[] 
 
 function wasHealthyMeanwhile(peer: WorkerState, worker: WorkerState, step: StepDetails): boolean {
   const { since, failedAt, reportedAt } = worker
-  // A killed worker's report stays for a while. A peer that only began to succeed after that report is its replacement,
-  // so it proves nothing.
+  // A killed worker's last report stays in the store for a while. Another worker that only began to succeed after that
+  // report is probably its replacement. The two never ran at the same time, so the success does not show that the first
+  // worker was broken.
   if (peer.isFailing || peer.since > reportedAt) return false
   if (failedAt - Math.max(since, peer.since) >= MIN_OVERLAP_MS && reportedAt - failedAt <= MAX_SILENCE_MS) return true
   // Outside an outage, nothing slows a broken worker down. It may fail a whole backlog within one report interval, so
@@ -65,8 +66,8 @@ function wasHealthyMeanwhile(peer: WorkerState, worker: WorkerState, step: StepD
 }
 
 /**
- * Returns the call counts of one step. If no call ended in the last report, as in an idle or slow worker, an earlier
- * success counts as one.
+ * Returns the call counts of one operator in a worker's report. If no call ended during that report, as in an idle or
+ * slow worker, an earlier success is counted as one successful call.
  */
 function countsOf({ steps, details }: Reported, index: number, since: number): StepDetails {
   const step = details[index] as StepDetails

@@ -21,7 +21,10 @@ import { decodeToken } from './wire.ts'
 interface Action extends Signature {
   /** The request counts towards `maxWaiters`. */
   readonly waits?: boolean
-  /** The request claims messages. So it may create an ephemeral group, and a HEAD request is refused. */
+  /**
+   * The request claims messages. Such a request may create a missing group of an ephemeral topic. The HEAD method is
+   * refused, because its response could not deliver the messages.
+   */
   readonly consumes?: boolean
   /** For a batch action: returns the number of messages that the request can affect, for `authorizeBatch`. */
   readonly countOf?: (args: never) => number

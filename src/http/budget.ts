@@ -16,7 +16,8 @@ export class Budget {
   }
 
   /**
-   * Whether `holder` may hold `bytes`. A sole holder always may, or a message larger than the budget could never pass.
+   * Whether `holder` may hold `bytes`. If no other request holds any bytes, the answer is always `true`. Otherwise a
+   * message that is larger than the whole budget could never be transferred.
    */
   hasRoom(holder: object, bytes: number): boolean {
     const others = this.#used - (this.#shares.get(holder) ?? 0)

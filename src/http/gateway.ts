@@ -102,8 +102,8 @@ export class Gateway {
     const args = (await readArguments(httpCall, access, route)) as never
     if (route.countOf) await this.#admitBatch(access, route.countOf(args), signal)
     const run = async (): Promise<object | undefined> => {
-      // Only the preparation is abandoned on abort. The action itself is awaited, because it must receive any claim
-      // that it has requested, in order to release it.
+      // If the request is aborted, stop waiting for the lookup of the queue. The action below is always awaited,
+      // because it may have asked the store for a claim, and must receive that claim in order to release it.
       const findInStore = await abortable(signal, find())
       const open = async () => this.#open(await findInStore(), route, access, args, httpCall)
       const context = await abortable(signal, route.whileOpening?.(httpCall, open) ?? open())

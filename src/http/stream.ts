@@ -101,8 +101,9 @@ function passOn(event: SourceEvent, { transport }: HttpCall): boolean {
 }
 
 /**
- * Limits the number of unsettled messages of a stream to its `credit`. It also polls the store, because there is no
- * notification when another server settles a message.
+ * Limits how many messages a stream's client holds at once, without having acked, failed or released them, to the
+ * `credit` argument. It also polls the store, because the client may send its ack to another server, which sends no
+ * notification.
  */
 class Credit {
   readonly context: Context

@@ -19,7 +19,10 @@ import { Refusal } from './errors.ts'
  * a key.
  */
 const MAX_TOKEN_LENGTH = 1_024
-/** The values of the flag that follows the attempt in an encoded token. */
+/**
+ * The values of the flag in an encoded claim token. `AWAITED` means that a caller waits for the message's outcome, and
+ * `REPORTED` that the outcome must also be sent to a workflow run.
+ */
 const [REPORTED, AWAITED] = [1, 2]
 
 /** The data that is needed to settle a claim. It is encoded in the client's token, so the server keeps no state. */

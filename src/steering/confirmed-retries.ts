@@ -9,7 +9,10 @@ import type { OpenQueue } from '../engine/store/open-queue.ts'
 import { endRetries, seenOf } from '../queue/retries.ts'
 
 const AT_ONCE = 50
-/** How many times "give up" checks again, `LOOK_MS` apart, for messages that were being handled. */
+/**
+ * How many times the action "give up retries" looks again at messages that a handler was processing, in case they have
+ * failed again. The checks are `LOOK_MS` apart.
+ */
 const LOOKS = 20
 const LOOK_MS = 100
 
@@ -33,7 +36,10 @@ export async function readLetterLimit(queue: OpenQueue<unknown>): Promise<Letter
   return { maxDead, dead: (await queue.request((driver) => driver.stats())).dead }
 }
 
-/** Makes the confirmed retries ready or dead, and resolves to the number of messages that it changed. */
+/**
+ * Retries the messages that the user has confirmed now, or turns them into dead letters. Resolves to the number of
+ * messages that it changed.
+ */
 export async function endConfirmed(queue: OpenQueue<unknown>, confirmed: Confirmed, end: RetryEnd): Promise<number> {
   const { retries, fits, endedRetriesTotal } = confirmed
   let count = 0
@@ -43,8 +49,9 @@ export async function endConfirmed(queue: OpenQueue<unknown>, confirmed: Confirm
       page.map(({ id }) => queue.request((driver) => driver.inspect(id, { withoutPayload: true }))),
     )
     const open = found.flatMap((each) => (each && each.state !== 'dead' && each.attempt > 1 && fits(each) ? each : []))
-    // If the counter shows that another operator has run or requeued retries, change only the exact waits that were
-    // listed. The counter is read after the messages, so that it covers changes during those reads.
+    // The counter shows whether another operator has run or requeued retries since the listing. If so, change a message
+    // only if it still waits for exactly the retry that was listed. The counter is read after the messages, so that it
+    // covers changes during those reads.
     const { endedRetriesTotal: total = 0 } = await queue.request((driver) => driver.stats())
     const isAlone = total - count === endedRetriesTotal
     const waits = isAlone ? open.filter(waitsForRetry).map(seenOf) : page

@@ -14,7 +14,7 @@ interface Reading {
   readonly grouping: Grouping
   /** Set this to record each selected dead letter, which `changeChosenLetters` requires. */
   readonly willChange?: boolean
-  /** Whether the sample of a group needs its payload. */
+  /** Whether to load the payload of the example dead letter of each error group. */
   readonly withPayloads?: boolean
   /** Called for each dead letter that is read, whether or not it is selected. */
   onRead?(letter: StoredDeadLetter): void

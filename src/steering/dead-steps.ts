@@ -11,14 +11,14 @@ export interface LetterSelection extends ErrorFilter {
   readonly ids?: readonly string[] | undefined
   /** Selects only messages that were dead-lettered at or before this time. */
   readonly diedUntil?: number | undefined
-  /** The maximum number of dead letters that one step processes. */
+  /** The maximum number of dead letters that one batch processes. */
   readonly limit?: number | undefined
 }
 
 interface Step {
   readonly count: number
   readonly lastDeadAt: number | undefined
-  /** The position at which the next step continues. Absent after the last step. */
+  /** The position at which the next batch continues. Absent after the last batch. */
   readonly next: ScanPosition | undefined
 }
 
@@ -29,7 +29,10 @@ interface Candidate {
   readonly deadAt?: number
 }
 
-/** Performs one step. Without a `verb`, it only counts. `from` is the `next` position of the previous step. */
+/**
+ * Requeues or purges one batch of dead letters, as `verb` says. Without a `verb`, it only counts them. `from` is the
+ * `next` position of the previous batch.
+ */
 export async function stepThroughDead(
   scan: Scan,
   selection: LetterSelection,
@@ -47,7 +50,7 @@ export async function stepThroughDead(
   try {
     await letterScan.run(limit, () => scan.isSpent)
   } catch (error) {
-    // If some dead letters were already changed, return that count instead of the error. The client's next step will
+    // If some dead letters were already changed, return that count instead of the error. The client's next request will
     // hit the error again.
     if (letterScan.count === 0 || scan.signal?.aborted) throw error
   }

@@ -17,7 +17,7 @@ export type RetryChoice = Omit<Choice, 'id'>
 const MAX_CLAIMS_READ = 1_000
 
 interface Reading {
-  /** The cursor at which to continue: the `next` of the previous call. */
+  /** The page token at which to continue: the `next` of the previous call. */
   readonly after?: string | undefined
   /** The maximum number of retries to select. */
   readonly limit?: number
@@ -32,7 +32,7 @@ export interface ChosenRetries {
   readonly others: number
   /** How many of the `others` have an error that contains the text of the selected group. */
   readonly leftOut: number
-  /** The cursor for the next call. Absent at the end of the listing. */
+  /** The page token for the next call. Absent at the end of the listing. */
   readonly next: string | undefined
 }
 
@@ -82,8 +82,8 @@ interface ConfirmedRetries extends Pick<ChosenRetries, 'retries'> {
 }
 
 /**
- * Makes the selected retries ready or dead. Resolves to how many messages it changed, and how many older dead letters
- * `maxDead` deleted as a result.
+ * Retries the selected messages now, or turns them into dead letters. Resolves to how many messages it changed, and how
+ * many older dead letters `maxDead` deleted as a result.
  */
 export async function endChosenRetries(
   scan: Scan,

@@ -206,7 +206,8 @@ function findWork(
 async function findOpen(backend: Backend, work: Work, reader: RunReader, step: Step) {
   const findAll = step.kind === 'queue' ? findMessages : findChildren
   for (let from = step.checked ?? 0; from < step.sent && work.read < MAX_RETRIED; from += BATCH_SIZE) {
-    // A parked input must wait for a free slot, or the map would exceed its `concurrency`.
+    // Skip the map inputs that gave up their concurrency slot during an outage. They must wait for a free slot, or the
+    // map would exceed its `concurrency`.
     const open = withoutParked(step, await unreported(reader, step, from, Math.min(step.sent, from + BATCH_SIZE)))
     const ids = open.slice(0, MAX_RETRIED - work.read).map(({ id }) => id)
     if (ids.length > 0) await findAll(backend, work, step.queue, ids)

@@ -24,10 +24,13 @@ import { type Position, startOf, Walk } from './walk.ts'
 
 type Filter = (letter: DeadLetter<unknown>) => boolean
 
-/** The cursor of a multi-request operation: where the next request continues, and when the first began. */
+/**
+ * The state of an operation that takes several HTTP requests: where the next request continues, and when the first
+ * request began.
+ */
 export type RoutedPosition = readonly [Position, beganAt: number]
 
-/** What one request does with the routed dead letters that it finds in the queue `holder`. */
+/** What one request does with the dead letters that `deadLetter({ to })` has moved into the queue `holder`. */
 export interface RoutedJob {
   readonly verb: 'count' | 'requeue' | 'purge'
   readonly holder: OpenQueue<unknown>
@@ -44,15 +47,18 @@ interface Request {
   readonly hidePayloads: boolean
 }
 
-/** Adds a message of the scanned queue to `groups`, if it is a routed dead letter whose error matches `filter`. */
+/**
+ * Adds a message of the scanned queue to `groups`, if it is a dead letter that `deadLetter({ to })` has moved there,
+ * and its error matches `filter`.
+ */
 export function offerRouted(groups: RoutedGroups<Stored>, { open }: Scan, stored: Stored, filter: ErrorFilter): void {
   const origin = originIn(open.name, stored)
   if (origin && fitsError(origin.reason, filter)) groups.add(origin, stored.enqueuedAt, stored)
 }
 
 /**
- * Groups the routed dead letters that are ready, delayed or claimed in the scanned queue. `chooseLetters` reads those
- * that have failed there too.
+ * Groups the dead letters that `deadLetter({ to })` has moved into the scanned queue, and that are ready, delayed or
+ * claimed there. Those that have failed again in that queue are read by `chooseLetters`.
  */
 export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, filter: ErrorFilter): Promise<void> {
   const stats = await scan.stats()
@@ -63,8 +69,8 @@ export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, 
 }
 
 /**
- * Groups the routed dead letters that failed in the queue `home`, in any state. Other messages do not count towards the
- * scan's limits on messages and bytes.
+ * Groups the messages that failed in the queue `home`, and that `deadLetter({ to })` has moved into the scanned queue,
+ * whatever their state there. Other messages do not count towards the scan's limits on messages and bytes.
  */
 export async function groupLettersOf(
   home: string,
@@ -80,8 +86,9 @@ export async function groupLettersOf(
 }
 
 /**
- * Groups the matching routed dead letters that failed in the queue `name` or are stored in it, by the queue that holds
- * them. `choice.id` matches the original id or the current id. `show` gets payloads only if `choice.id` is set.
+ * Groups the matching dead letters that `deadLetter({ to })` has moved out of the queue `name` or into it, by the queue
+ * that now holds them. `choice.id` matches the original id or the current id. `show` gets payloads only if `choice.id`
+ * is set.
  */
 export async function groupByHolder<Sample>(
   backend: Backend,
@@ -100,8 +107,8 @@ export async function groupByHolder<Sample>(
 }
 
 /**
- * Counts the matching routed dead letters. Also returns a filter that selects them, but not dead letters that arrive
- * later.
+ * Counts the matching dead letters that `deadLetter({ to })` has moved to another queue. Also returns a filter that
+ * selects them, but not dead letters that arrive later.
  */
 export async function chooseRouted(
   home: Queue,
@@ -132,8 +139,8 @@ export async function stepThroughRouted(
   // Take the later of both clocks, because the memory store timestamps messages by the queue's clock, and other stores
   // by the wall clock.
   const now = Math.max(holder.clock.now(), Date.now())
-  // A requeued message can fail and be routed here again. Ignoring arrivals after the first request guarantees that the
-  // operation ends.
+  // A requeued message can fail and be moved into this queue again. Ignoring arrivals after the first request
+  // guarantees that the operation ends.
   const [start, beganAt] = from ?? [startOf(LETTER_STATES), now]
   const { diedUntil = verb === 'count' || ids ? Number.POSITIVE_INFINITY : beganAt } = selection
   const isSelected = ({ id, origin, enqueuedAt }: RoutedLetter): boolean =>
@@ -167,8 +174,8 @@ export async function remakeHome(backend: Backend, home: string, codec: string):
 }
 
 /**
- * Counts the matching routed dead letters of `home`. The returned `purge` deletes exactly those, and resolves to how
- * many it deleted.
+ * Counts the matching dead letters that `deadLetter({ to })` has moved out of the queue `home`. The returned `purge`
+ * deletes exactly those, and resolves to how many it deleted.
  */
 export async function chooseForPurge(
   home: string,
@@ -190,8 +197,9 @@ export async function chooseForPurge(
 }
 
 /**
- * Deletes one routed dead letter. Resolves to `false` without deleting if a handler has claimed it, or if it is a row
- * that a split set aside.
+ * Deletes one dead letter that `deadLetter({ to })` has moved into the queue `holder`. Resolves to `false` without
+ * deleting if a handler has claimed it, or if it is one of the failed rows of a message that an operator such as
+ * `flatMapPayload` has split.
  */
 export async function purgeLetter(holder: OpenQueue<unknown>, letter: RoutedLetter): Promise<boolean> {
   const { id, origin } = letter

@@ -93,7 +93,10 @@ export class Scan {
     await yieldToEventLoop(undefined, { signal: this.signal })
   }
 
-  /** Refunds the cost of a message that the caller skips, and extends the time limit to `MAX_PASSING_MS`. */
+  /**
+   * Records that the caller has skipped a message as irrelevant. The message then does not count towards the scan's
+   * limits, and the scan's time limit rises to `MAX_PASSING_MS`.
+   */
   passOver({ bytes }: Stored): void {
     this.messages -= 1
     this.#bytes -= bytes.byteLength

@@ -53,7 +53,7 @@ export class Walk {
 
   /**
    * Processes one page. If the page has more matches than `limit` allows, it is read again with a smaller size, because
-   * a driver returns a cursor only for the end of a page.
+   * a driver returns a position to continue from only for the end of a page.
    */
   async #takePage(limit?: number): Promise<void> {
     const { states, after, searchedInState } = this.position

@@ -20,12 +20,18 @@ export function payloadWarnings(letter: Pick<StoredMessage, 'headers'>): string[
   return isTransformed(letter) ? [TRANSFORMED] : []
 }
 
-/** Formats where a dead letter failed: `orders as order-7`, or `files as part 3 of a.csv`. */
+/**
+ * Formats the queue and the id with which a dead letter originally failed: `orders as order-7`. For one row of a split
+ * message, it is `files as part 3 of a.csv`.
+ */
 export function placeOf({ queue, id, part }: Origin): string {
   return `${shellWord(queue)} as ${part === undefined ? '' : `part ${shellWord(part)} of `}${shellWord(id)}`
 }
 
-/** Advises on the routed dead letter `id`, which is stored in the queue `from`. */
+/**
+ * Builds the advice for the message `id` in the queue `from`, which is a dead letter that `deadLetter({ to })` has
+ * moved there.
+ */
 export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<Advice, 'notes'> {
   const reason = `has failed in ${placeOf(origin)}: ${origin.reason}`
   if (origin.part === undefined)
@@ -40,7 +46,7 @@ export function adviseOnLetter(origin: Origin, from: string, id: string): Omit<A
   }
 }
 
-/** Advises on a message that failed, and was routed to the queue `from` as a dead letter. */
+/** Builds the advice for a message that failed, and that `deadLetter({ to })` has moved to the queue `from`. */
 export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, from: string, at: number): Advice {
   return {
     reason: `failed, and went to ${shellWord(from)} as a dead letter ${ago(at)}: ${reason}`,
@@ -50,8 +56,8 @@ export function adviseOnMove({ queue, id, reason }: Omit<Origin, 'attempts'>, fr
 }
 
 /**
- * Advises on a routed dead letter that has been removed. Purging it and sending it back can both be stored as a cancel,
- * so the advice names both.
+ * Builds the advice for a dead letter that `deadLetter({ to })` has moved here, and that has since been removed. It was
+ * either purged or returned to its original queue. The store can record both as a cancel, so the advice names both.
  */
 export function adviseOnRemovedLetter(at: number): Advice {
   return {
@@ -61,7 +67,10 @@ export function adviseOnRemovedLetter(at: number): Advice {
   }
 }
 
-/** Advises on a message whose routed dead letter is no longer in the queue `from`. */
+/**
+ * Builds the advice for a failed message that `deadLetter({ to })` moved to the queue `from`, but that is no longer
+ * there.
+ */
 export function adviseOnGoneLetter(reason: string, from: string, at: number): Advice {
   return {
     reason: `failed ${ago(at)}: ${reason}`,

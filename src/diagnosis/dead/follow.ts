@@ -13,10 +13,13 @@ import { beginsWithLetter, findHolders, isHolder, type LetterState, unlessForbid
 
 export { asDeadLetter } from '../../queue/routed-letters.ts'
 
-/** A routed dead letter, with the name of the queue that holds it and the name of that queue's codec. */
+/**
+ * A dead letter that `deadLetter({ to })` has moved to another queue, with the name of that queue and the name of that
+ * queue's codec.
+ */
 export type HeldLetter = RoutedLetter & { readonly holder: string; readonly codec: string }
 
-/** Lists the routed dead letters that failed in the queue `name`, or that are stored in it. */
+/** Lists the dead letters that `deadLetter({ to })` has moved out of the queue `name`, or into it. */
 export async function* followLetters(
   backend: Backend,
   name: string,
@@ -39,8 +42,8 @@ export async function* followLetters(
 }
 
 /**
- * Returns the first dead letter from `followLetters` that `fits` accepts, skipping rows that a split set aside. `fits`
- * sees payloads only if `readsPayloads` is set.
+ * Returns the first dead letter from `followLetters` that `fits` accepts, skipping the failed rows of a message that an
+ * operator such as `flatMapPayload` has split. `fits` sees payloads only if `readsPayloads` is set.
  */
 export async function findMoved(
   backend: Backend,
@@ -57,8 +60,8 @@ export async function findMoved(
 }
 
 /**
- * Finds a routed dead letter that is stored in `queue`, by its id there or its original id. It skips rows that a split
- * set aside, and reads no other queue.
+ * Finds a dead letter that `deadLetter({ to })` has moved into `queue`, by its current id or its original id. Reads no
+ * other queue, and skips the failed rows of a message that an operator such as `flatMapPayload` has split.
  */
 export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter | undefined> {
   const holder = openQueueOf(queue) as OpenQueue<unknown>
@@ -72,7 +75,7 @@ export async function findHeld(queue: Queue, id: string): Promise<RoutedLetter |
   return undefined
 }
 
-/** Whether there is a routed dead letter among the first messages of any of these states. */
+/** Whether the first messages in any of these states include a dead letter that `deadLetter({ to })` has moved here. */
 export async function beginsWithLetters(queue: Queue, states: readonly LetterState[]): Promise<boolean> {
   const holder = openQueueOf(queue) as OpenQueue<unknown>
   for (const state of states) if (await holder.call((driver) => beginsWithLetter(driver, state))) return true

@@ -17,8 +17,8 @@ export class RoutedGroups<Sample> {
   readonly #homes = new Map<string, LettersOfHome<Sample>>()
 
   /**
-   * `maxGroups` also limits the number of source queues, because their names come from headers that any producer can
-   * write.
+   * `maxGroups` also limits how many original queues are tracked, because their names come from message headers that
+   * any producer can write.
    */
   constructor(grouping: Grouping) {
     this.grouping = grouping
@@ -32,7 +32,9 @@ export class RoutedGroups<Sample> {
     this.#homes.get(key)?.letters.add(reason, deadAt, sample)
   }
 
-  /** The groups of each source queue, sorted by their number of dead letters, largest first. */
+  /**
+   * The error groups for each queue in which the dead letters failed. The queue with the most dead letters comes first.
+   */
   get homes(): LettersOfHome<Sample>[] {
     return [...this.#homes.values()].sort((one, other) => other.letters.count - one.letters.count)
   }

@@ -13,7 +13,7 @@ import { dyingElsewhere, type LettersElsewhere } from '../rules/failing.ts'
 import { partlyRead, unreadable, withoutNeedlessNotes } from '../unchecked.ts'
 import type { Census } from './census.ts'
 
-/** The queues of one store that hold routed dead letters, with the count for each. */
+/** The queues of one store into which `deadLetter({ to })` has moved dead letters, with the count for each. */
 export class Holders {
   readonly #holders: readonly (readonly [name: string, census: Census])[]
 
@@ -33,8 +33,9 @@ export class Holders {
   }
 
   /**
-   * Names the queues whose count is incomplete or outdated, and so may be missing dead letters of `queue`. The store
-   * counts routing as both a failure and a forward, so a queue that lacks either has routed nothing.
+   * Names the queues that may hold uncounted dead letters of `queue`, because their count is incomplete or outdated.
+   * When `deadLetter({ to })` moves a message, the store increases both `failedTotal` and `forwardedTotal`. So if
+   * either is 0, `queue` has moved nothing.
    */
   unreadFor(queue: string, { failedTotal = 0, forwardedTotal }: QueueStats): string[] {
     const mayRoute = failedTotal > 0 && forwardedTotal > 0

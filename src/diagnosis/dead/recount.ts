@@ -40,8 +40,9 @@ export class Recount {
       const { state } = list
       const hasKeptPages = await list.update(driver, stats[state], signal)
       if (!hasKeptPages || list.length === stats[state]) continue
-      // Tolerate a difference that changes during the read can explain, because those changes trigger another recount
-      // anyway. Each arrival counts twice, because it may also drop an old message.
+      // The count may differ from the queue's counter because messages arrived or left during the read. Tolerate such a
+      // difference, because those changes trigger another count anyway. Each arrival counts twice, because in a full
+      // queue it may also drop an old message.
       later ??= await driver.stats()
       const changes = 2 * (later.enqueuedTotal - stats.enqueuedTotal) + Math.abs(later[state] - stats[state])
       if (Math.abs(list.length - stats[state]) > changes) return false
@@ -80,8 +81,8 @@ class CountedList {
         unmet.delete(old[at] as CountedPage)
       }
     }
-    // These cached pages were never reached, so their first message is gone, and their other messages have been counted
-    // again.
+    // The read never met the first message of these cached pages, so that message is gone. Their remaining messages
+    // have just been counted again, so drop the pages.
     for (const page of unmet) this.#remove(page)
     return unmet.size < keptCount
   }
@@ -97,8 +98,8 @@ class CountedList {
   }
 
   /**
-   * Counts messages from the cursor `from` until `endsAt` accepts an id. Resolves to that id, or to `undefined` at the
-   * end of the list.
+   * Counts messages from the listing position `from` until `endsAt` accepts an id. Resolves to that id, or to
+   * `undefined` at the end of the list.
    */
   async #read(
     driver: WholeDriver,

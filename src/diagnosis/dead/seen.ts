@@ -10,15 +10,21 @@ import { LETTER_STATES } from './routed.ts'
 
 type Seen = Pick<StoredMessage, 'headers' | 'key' | 'enqueuedAt' | 'log'>
 
-/** A summary of the first routed dead letters in a queue. */
+/** A summary of the first messages of a queue, when they are dead letters that `deadLetter({ to })` has moved there. */
 export interface Letters extends Failures {
   /** The queues in which the dead letters failed. */
   readonly homes: readonly string[]
-  /** `true` if all of them are rows that a split has set aside, and not whole messages. */
+  /**
+   * `true` if all of these dead letters are failed rows of a message that an operator such as `flatMapPayload` has
+   * split, and none is a whole message.
+   */
   readonly areRows: boolean
 }
 
-/** Summarises the routed dead letters in a page. Returns `undefined` unless they make up most of the page. */
+/**
+ * Summarises the messages of a page that are dead letters that `deadLetter({ to })` has moved here. Returns `undefined`
+ * unless they make up most of the page.
+ */
 export function lettersOf({ items, next }: Paged<Seen>): Letters | undefined {
   const letters = items.flatMap(failureOf)
   const failures = 2 * letters.length > items.length ? summarize(letters, next !== undefined) : undefined
@@ -26,23 +32,26 @@ export function lettersOf({ items, next }: Paged<Seen>): Letters | undefined {
   return failures && { ...failures, homes, areRows: letters.every(({ part }) => part !== undefined) }
 }
 
-/** The routed dead letters that one queue holds. */
+/** The dead letters that `deadLetter({ to })` has moved into one queue. */
 export interface HeldLetters {
   /**
-   * The dead letters by the queue in which they failed. Rows that a split set aside are omitted, because their messages
-   * have not failed.
+   * The dead letters by the queue in which they failed. The failed rows of a message that an operator such as
+   * `flatMapPayload` has split are omitted, because the message itself has not failed.
    */
   readonly byHome: ReadonlyMap<string, { readonly count: number; readonly latest: Failures }>
   /** `true` if the count covers all messages of the queue. */
   readonly isWhole: boolean
 }
 
-/** The maximum number of source queues to track. Their names come from headers, which any producer can write. */
+/**
+ * The maximum number of original queues whose dead letters are counted separately. Their names come from headers, which
+ * any producer can write.
+ */
 const MAX_HOMES = 1_000
 /** A finding takes its error and its key from this many of the latest dead letters. */
 const LATEST = 25
 
-/** The result of one `LetterTally.add()` call: the number of dead letters per source queue. */
+/** The result of one `LetterTally.add()` call: the number of dead letters for each queue in which they failed. */
 export type Counted = ReadonlyMap<string, number>
 
 interface Home {
@@ -52,15 +61,19 @@ interface Home {
   omittedAt: number
 }
 
-/** Counts routed dead letters by the queue in which they failed, in bounded memory. */
+/**
+ * Counts dead letters that `deadLetter({ to })` has moved, grouped by the queue in which they failed, in bounded
+ * memory.
+ */
 export class LetterTally {
   hasLetters = false
   #hasAllHomes = true
   readonly #homes = new Map<string, Home>()
 
   /**
-   * `false` if the tally must be rebuilt, because `remove()` has freed space for a dead letter or a source queue that
-   * was dropped earlier.
+   * `false` if the count must be rebuilt from scratch. To bound its memory, it drops older dead letters and surplus
+   * queue names. If `remove()` later frees space, the dropped entries should take that space, but they are no longer
+   * known.
    */
   get knowsLatest(): boolean {
     const isKnown = ({ count, latest, omittedAt }: Home): boolean =>
@@ -108,7 +121,10 @@ export class LetterTally {
   }
 }
 
-/** Counts the routed dead letters among these messages. Returns `undefined` if there are none. */
+/**
+ * Counts how many of these messages are dead letters that `deadLetter({ to })` has moved here. Returns `undefined` if
+ * there are none.
+ */
 export function heldAmong(seen: readonly Seen[], stats: QueueStats): HeldLetters | undefined {
   const tally = new LetterTally()
   tally.add(seen)

@@ -19,8 +19,9 @@ export function seemsAbandoned({ claimed, oldestReadyAgeMs }: QueueStats): boole
 }
 
 /**
- * Whether the queue has no worker, judged by the last sample that shows a sign of a consumer or of a limit. Returns
- * `true` if there is no such sample, if that sample is old, or if the workers have just withdrawn their reports.
+ * Whether the queue has no worker. It looks for the latest sample that shows a consumer at work, or a limit that would
+ * explain the inactivity. Returns `true` if there is no such sample, if that sample is old, or if the workers have just
+ * deleted their performance reports, as they do at a shutdown.
  */
 export function isAbandoned({ now, stats, workersLeftAt }: Facts, { samples }: Trend): boolean {
   const lastSign = samples.findLastIndex(({ stats: then }: Sample, index) => {

@@ -21,7 +21,8 @@ import { isStalledByOutage } from './outage.ts'
  */
 const DEVIATIONS = 3
 /**
- * A caveat for the advice to add workers. Without published reports, the diagnosis cannot see limits inside a worker.
+ * A caveat for the advice to add workers. Unless the workers publish performance reports, the diagnosis cannot see
+ * limits inside a worker.
  */
 const UNLESS_LIMITED =
   'That will not help if the workers are waiting for a rateLimit or a quota. Enable publishReports to find out.'
@@ -94,7 +95,8 @@ function isSteady(trend: Trend): boolean {
 }
 
 function isHeldOnPurpose({ stats, settings, hold }: Facts, { samples }: Trend): boolean {
-  // A rate limit may have just let a message through when the details were read, so check the earlier samples too.
+  // The details may show no limit because a rate limit has just let one message through. So check whether earlier
+  // samples show messages that were held back.
   if (!hold) return settings.rate !== null && samples.some((each) => each.stats.limited > 0)
   if (hold.limit === 'rate') return true
   return stats.limited === stats.ready && (hold.limit === 'pause' || hold.limit === 'retryAfter')

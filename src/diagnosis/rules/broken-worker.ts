@@ -29,7 +29,8 @@ export function brokenWorker(facts: Facts): Finding | undefined {
       remedy: { text: fix },
     }
 
-  // `failingAll` skips its alarm "Nearly all calls fail" in this case, so this finding must be the alarm.
+  // When only a few workers are broken, the rule `failingAll` does not raise its alarm "Nearly all calls fail". So this
+  // finding must have the severity of an alarm instead.
   const { dead, requeue } = describeDead(stats)
   return {
     code: 'failing',

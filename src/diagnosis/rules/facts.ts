@@ -53,8 +53,8 @@ export function mainKeyOf({ largestKeys, ready }: QueueStats): KeyBacklog | unde
 }
 
 /**
- * Returns the claims whose worker is waiting for a `RetryAfter` in place, in a concurrency slot. The oldest comes
- * first.
+ * Returns the claimed messages whose handler has thrown a `RetryAfter`, and whose worker is waiting with the message in
+ * a concurrency slot. The oldest comes first.
  */
 export function laneWaits({ claims, now }: Facts): SeenClaim[] {
   return claims.filter(({ waitsUntil = now }) => waitsUntil > now)
@@ -77,8 +77,8 @@ export function listOf(names: readonly string[], total: number, limit = FEW): st
 }
 
 /**
- * Returns a sentence about the progress of a split message, such as ` It has 3 parts done.`, or `''` if there is none
- * to show.
+ * Returns a sentence about the progress of a message that an operator has split into rows (parts), such as
+ * ` It has 3 parts done.`, or `''` if there is none to show.
  */
 export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
   const parts = !hidesParts && describeParts(claim)
@@ -86,8 +86,8 @@ export function partsOf(claim: SeenClaim, { hidesParts }: Facts): string {
 }
 
 /**
- * Returns a sentence that says where to find the messages that a finding counts, for cases in which no list filter
- * selects exactly those messages.
+ * Returns a sentence that tells the user which listing contains the messages that a finding counts. It is used when no
+ * filter can list exactly those messages.
  */
 export function listedAmong(state: 'ready' | 'claimed'): string {
   return ` These messages cannot be listed separately. Look for them among the ${state} messages.`

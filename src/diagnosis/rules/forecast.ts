@@ -24,8 +24,9 @@ export function forecastOf(facts: Facts, trend: Trend): string {
 }
 
 /**
- * Whether a key drains at its own speed: it has most of the backlog, is held back, or has a hanging call. Any other key
- * may just be waiting in the round-robin.
+ * Whether a key's backlog needs its own estimate of when it will be gone. That applies if the key has most of the
+ * backlog, is held back by a limit, or has a hanging call. Any other key may only seem slow because keys are served
+ * round-robin.
  */
 function hasOwnPace({ key }: KeyBacklog, facts: Facts): boolean {
   return [mainKeyOf(facts.stats), facts.hold, ...quietClaims(facts)].some((each) => each?.key === key)

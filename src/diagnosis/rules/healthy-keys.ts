@@ -10,8 +10,8 @@ import { hasNoWorker } from './abandoned.ts'
 import type { Facts } from './facts.ts'
 
 /**
- * A backlog counts only if this many consecutive samples show it, because a failing key is briefly unblocked for each
- * probe call.
+ * A backlog counts only if this many consecutive samples show it. A failing key is briefly unblocked whenever a worker
+ * tests its service, and its messages then look like an ordinary backlog.
  */
 const STEADY_SAMPLES = 5
 

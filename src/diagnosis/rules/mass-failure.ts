@@ -46,7 +46,10 @@ export function isOfOneKey({ key, countOfKey, count }: Failures): boolean {
   return key !== undefined && countOfKey >= Math.max(FEW, MOST * count)
 }
 
-/** Converts the queue's counters to the call counts of a pipeline step, so that `healthOf` can judge them. */
+/**
+ * Converts the queue's counters to the counts of successful and failed calls that a worker would report, so that the
+ * same function, `healthOf`, can judge both.
+ */
 function countsOf(facts: Facts): Counts {
   const failed = facts.trend?.failed ?? 0
   return { succeeded: successesOf(facts), failed, failedInARow: failed, newFailures: failed }

@@ -31,8 +31,8 @@ export function limitByOthers({ now, trend, medianClaimedAt = -Infinity }: Facts
 }
 
 /**
- * Returns a fixed hang threshold for when too few messages finish to compare with, because all handlers hang or the
- * queue is nearly idle.
+ * Returns the time without progress after which a handler counts as hanging, for when no typical processing time can be
+ * measured. That happens if all handlers hang, or if the queue is nearly idle.
  */
 function limitWithoutMeasure({ stats, trend }: Facts): number {
   if (!trend || trend.finished >= FEW) return Infinity

@@ -15,7 +15,10 @@ import { claimOne, deliverNext, type Handover, RECEIVE_MS, releaseUnsent } from 
 import type { Context } from '../http-call.ts'
 import { showDelivery } from '../wire.ts'
 
-/** How long a batch may take to fill. No server renews the leases of the messages that it has already claimed. */
+/**
+ * How long the server may spend adding further messages to a batch. The time is short, because the leases of the
+ * messages that it has already claimed are not being renewed.
+ */
 const FILL_MS = 1_000
 const NO_LISTENER = { isObserved: false, emit: () => false }
 

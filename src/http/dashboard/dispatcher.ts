@@ -160,8 +160,8 @@ export class Dispatcher {
     const context = { backend, monitor, workflows, name, readOnly, hidePayloads, signal, queue, authorize, httpCall }
     if (route.streams) return this.#gateway.asWaiter(() => route.run(context, args))
     const running = route.run(context, args)
-    // A write is never aborted, so that it gets its response even while the dashboard closes. Invalidate the monitor
-    // after a failure too, because the write may have taken effect.
+    // A write is never aborted, so that it gets its response even while the dashboard closes. Discard the dashboard's
+    // cached data for the queue after a failure too, because the write may have taken effect.
     const invalidate = () => call.target && this.#monitor.invalidate(name)
     const body = await (route.changes ? running.finally(invalidate) : abortable(signal, running))
     return body && beginDocument(httpCall, 'application/json', formatJson(hidePayloads ? withoutQuotes(body) : body))

@@ -33,8 +33,8 @@ interface Entry {
   readonly opened: Queue | Topic
   users: number
   /**
-   * Set on a topic if the store had no queue with its plain name. This is cached, because on Redis looking up a missing
-   * name scans all keys.
+   * Set on a topic if the store had no queue with the same name as the topic. The result is cached, because on Redis
+   * looking up a missing name scans all keys.
    */
   hasPlainName?: true
 }
@@ -67,8 +67,8 @@ function namesOf({ queue, name, isPlain }: Target): [meant: string] | [meant: st
 }
 
 /**
- * Whether a topic exists, which shows only in its groups. On SQLite it uses the list of queues, because any other
- * request would upgrade an old file.
+ * Whether a topic has any group (subscribed queue), which is the only sign in the store that the topic exists. On
+ * SQLite it uses the list of queues, because any other request would upgrade an old file.
  */
 async function hasGroups(backend: Backend, topic: string): Promise<boolean> {
   if (backend.features.upgradesOnUse) return (await backend.queues()).some((queue) => topicOf(queue) === topic)

@@ -17,16 +17,16 @@ const BODY_MISTAKES: readonly Mistake[] = [
 /** The number of messages in one HTTP request to a `batch/` route. @limit HTTP */
 export const MAX_BATCH_MESSAGES = 100
 
-/** The members of a JSON object: each name with the JSON text of its value, without whitespace. */
+/** The properties of a JSON object: each name with the JSON text of its value, without whitespace. */
 export type Members = Map<string, Buffer>
 
-/** Returns the members of a JSON object. An empty body and `null` count as an empty object. */
+/** Returns the properties of a JSON object. An empty body and `null` count as an empty object. */
 export function membersOf(text: string): Members {
   const scanner = scannerOf(text)
   return readObject(scanner, 'the body', (name) => scanner.copyValue(name))
 }
 
-/** Returns the members of each message in the body of a batch. */
+/** Returns the properties of each message in the body of a batch. */
 export function messagesOf(text: string): Members[] {
   const scanner = scannerOf(text)
   const wrongShape = (problem: string) =>

@@ -31,8 +31,9 @@ export function restoreBody({ takenBody, headers }: Transport): Buffer {
  * Returns a function that throws if the application's parser may have rounded a number in a payload. Returns
  * `undefined` if no parser has run.
  *
- * Only a literal of more than 15 digits can be rounded. The original literal had at most the digits that remain, plus
- * one for each byte by which the re-serialised body is shorter.
+ * Only a number with more than 15 digits can be rounded, but the original text is gone. If rounding has removed digits,
+ * the re-serialised body is shorter than the original body. So a number had at most its remaining digits, plus one for
+ * each missing byte.
  */
 export function roundingCheckOf(transport: Transport): ((args: object, prefix: string) => void) | undefined {
   const { takenBody, headers } = transport
@@ -63,8 +64,8 @@ function numbersIn(json: string): string[] {
 }
 
 /**
- * Counts the significant digits of a number. Zero is special, because it may be an underflow of `1e-400`, which is five
- * bytes longer.
+ * Counts the significant digits of a number. Zero counts as longer than it looks, because the client may have written
+ * `1e-400`, which is five bytes longer and is parsed as 0.
  */
 function digitsOf(number: string): number {
   return number === '0' ? EXACT_DIGITS - 4 : number.replace(/e.*|\./g, '').replace(/^0+/, '').length

@@ -23,7 +23,10 @@ interface Letter {
   /** The queue that currently holds the dead letter. `id` is its id in that queue. */
   queue: string
   id: string
-  /** Where a routed dead letter failed. Without an origin, it is requeued in `queue`. */
+  /**
+   * The queue and the id with which the message failed, if `deadLetter({ to })` has moved it since. Without an origin,
+   * the dead letter is requeued in `queue`.
+   */
   origin: Message['origin']
   /** The payload that the user may edit. */
   payload?: Content
@@ -131,7 +134,10 @@ function editable({ format, text }: Content): string {
   return format === 'json' ? layOut(text).reduce((all, token) => all + token.text, '') : text
 }
 
-/** Requeues or sends back the dead letter. Resolves to the reason if it could not, and otherwise to `undefined`. */
+/**
+ * Requeues the dead letter, or returns it to its original queue. Resolves to the reason if it could not, and otherwise
+ * to `undefined`.
+ */
 async function requeue(
   { queue, id, origin, diedUntil, isHomeGone }: Letter,
   json: string | undefined,

@@ -36,7 +36,10 @@ import type { Reading, WatchedQueue } from './watched-queue.ts'
 const POLL_MS = 2_000
 /** The minimum pause between the end of one poll and the start of the next, however long a poll takes. */
 const MIN_PAUSE_MS = 1_000
-/** The maximum age of the details of a queue whose page is open, because that page shows the progress of claims. */
+/**
+ * The maximum age of the cached message samples of a queue that a user is viewing, because that page shows the progress
+ * of claims.
+ */
 const VIEWED_DETAILS_MS = 1_500
 const MAX_CHANGED = 1_000
 
@@ -196,7 +199,7 @@ export class Monitor {
 
   async #refresh(isThorough = false): Promise<void> {
     // Wait for a running poll, and then decide again. That poll may have started before the last change, or may skip
-    // details.
+    // the details that this request needs.
     while (this.#updating !== undefined) await this.#updating
     if (this.#isClosed) throw new ClosedError('the dashboard')
     const isWhole = this.#clock.now() >= this.#dueAt
@@ -240,8 +243,8 @@ function summaryOf(queue: WatchedQueue, holders: Holders): QueueSummary {
 }
 
 /**
- * Returns the routed dead letters that left a queue or are stored in it, and the queue's findings including those about
- * these dead letters.
+ * Returns the dead letters that `deadLetter({ to })` has moved out of a queue or into it, and the queue's findings,
+ * including those about these dead letters.
  */
 function routingOf(name: string, reading: Reading, holders: Holders): Routing & Pick<Reading, 'findings'> {
   const { findings, stats, at } = reading

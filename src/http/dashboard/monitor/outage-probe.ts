@@ -19,7 +19,7 @@ export class OutageProbe {
   readonly onChange: (outage: Error | undefined) => void
   readonly #backend: Backend
   readonly #clock: Clock
-  /** The timer of the pending probe. It stays set until that probe has finished. */
+  /** The timer for the next test request to the store. It stays set until that request has finished. */
   #timer: Timer | undefined
   #isDown = false
   #isStopped = false
@@ -30,7 +30,7 @@ export class OutageProbe {
     this.#clock = clockOf(backend.scheduler)
   }
 
-  /** Schedules a probe, unless one is already pending. */
+  /** Schedules a test request to the store, unless one is already pending. */
   probeSoon(delayMs = PAUSE_MS): void {
     if (!this.#isStopped) this.#timer ??= this.#clock.after(delayMs, () => void inBackground(() => this.#probe()))
   }
@@ -43,7 +43,8 @@ export class OutageProbe {
   async #probe(): Promise<void> {
     const outage = await withWatchdog(this.#clock, (watchdog) => watchdog.guard(() => this.#read())).then(
       () => undefined,
-      // Any other error proves that the store is reachable. The client requests that hit that error report it.
+      // Any other error proves that the store is reachable. It need not be logged here, because the client requests
+      // that meet the same error report it.
       (error) => (error instanceof BackendUnavailableError ? error : undefined),
     )
     if (this.#isStopped) return

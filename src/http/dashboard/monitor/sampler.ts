@@ -21,7 +21,10 @@ import { WatchedWorkflow } from './watched-workflow.ts'
 const LIST_AGE_MS = 5_000
 const SCHEDULES_AGE_MS = 2_000
 const READS_AT_ONCE = 50
-/** The time budget of a poll for reading details. The first `READS_AT_ONCE` queues are read regardless. */
+/**
+ * The time budget of a poll for reading the queues' details, such as their settings and samples of their messages. The
+ * first `READS_AT_ONCE` queues are read regardless.
+ */
 const DETAILS_BUDGET_MS = 250
 
 /** What one poll reads, in addition to the list of names. */

@@ -11,7 +11,10 @@ import type { Clock, Timer } from '../../../contract/runtime/clock.ts'
 const MAX_SILENCE_MS = 3_000
 const CHECK_MS = 500
 
-/** Runs `work` with a new watchdog, so that a queue which never responds does not fail the reads of a later group. */
+/**
+ * Runs `work` with its own watchdog, which fails the reads of `work` if the store stops responding. Watchdogs are not
+ * shared, so that a queue which never responds does not fail later, unrelated reads.
+ */
 export async function withWatchdog<T>(clock: Clock, work: (watchdog: Watchdog) => Promise<T>): Promise<T> {
   const watchdog = new Watchdog(clock)
   try {

@@ -22,7 +22,7 @@ export function decodeCursor<Position>(listing: unknown, cursor: string): Positi
     const position = JSON.parse(Buffer.from(cursor.split('.')[0] as string, 'base64url').toString())
     if (encodeCursor(listing, position) === cursor) return position
   } catch {
-    // Fall through, so that all invalid cursors get the same error.
+    // Fall through, so that all invalid page tokens get the same error.
   }
   throw new Refusal(
     'INVALID_OPTION',

@@ -19,8 +19,8 @@ type Own = Omit<DeadGroups, 'routed' | 'isRoutingCut'>
 const NO_OWN: Own = { groups: [], searched: 0, total: 0, diedUntil: 0 }
 
 /**
- * Groups the dead letters of a queue. With `origin`, it groups only the dead letters that were routed here from that
- * queue.
+ * Groups the dead letters of a queue. With `origin`, it groups only the dead letters that `deadLetter({ to })` has
+ * moved here from that queue.
  */
 export function groupDeadLetters(
   context: RouteContext,
@@ -34,7 +34,8 @@ export function groupDeadLetters(
       : groupLettersOf(origin, routed, scan, { text }))
     const isCut = scan.isSpent
     const homes = await Array.fromAsync(routed.homes, async ({ home, areRows, letters }) => {
-      // A scan that stopped early has not seen the newest routed dead letter, so use the current time as the bound.
+      // A scan that stopped early has not seen the newest dead letter that was moved into this queue. So use the
+      // current time as the cut-off for a later requeue or purge.
       const diedUntil = Math.max(letters.lastAt, isCut ? Date.now() : 0)
       return {
         origin: home,
@@ -53,8 +54,8 @@ export function groupDeadLetters(
 }
 
 /**
- * Groups the queue's own dead letters. It also adds them to `routed` if they were routed here from another queue before
- * they failed again.
+ * Groups the queue's own dead letters. It also adds them to `routed` if `deadLetter({ to })` had moved them here from
+ * another queue, before they failed again here.
  */
 async function groupOwn(scan: Scan, view: View, routed: RoutedGroups<Stored>, text: string | undefined): Promise<Own> {
   const { dead } = await scan.stats()

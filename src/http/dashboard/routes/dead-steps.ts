@@ -53,7 +53,8 @@ export function takeStep(context: RouteContext, selection: DeadSelection, verb?:
 
 async function runStep(context: RouteContext, selection: DeadSelection, verb?: DeadLetterVerb): Promise<DeadStep> {
   const { ids, error, text, after, limit = verb && MAX_STEP_LETTERS } = selection
-  // Bind the cursor to `verb`, because a cursor from a count would make a requeue or a purge skip dead letters.
+  // Make the page token valid only for this `verb`. If a requeue or a purge continued from the token of a count, it
+  // would skip the dead letters that were only counted.
   const listing = [context.name, verb, ids, error, text]
   const from = after === undefined ? undefined : decodeCursor<ScanPosition>(listing, after)
   const { count, lastDeadAt, next } = await stepThroughDead(await scanOf(context), { ...selection, limit }, verb, from)

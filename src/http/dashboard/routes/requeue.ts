@@ -62,8 +62,8 @@ export async function requeueDead(context: RouteContext, given: DeadRequeue): Pr
   const request = isNull ? { ...given, payload: undefined } : given
   const { from, payload, ids: [id = ''] = [] } = request
   if (from === undefined && payload === undefined) return takeStep(context, request, 'requeueDead')
-  // Require the `push` permission, because this puts outside data into the queue: any producer of `from` can forge a
-  // dead letter's headers.
+  // Require the `push` permission, because this can put arbitrary data into the original queue. Any producer of the
+  // queue `from` can enqueue a message with headers that make it look like a dead letter of that original queue.
   await context.authorize('push')
   if (from !== undefined) return sendBack(context, request, from)
   const bytes = await encodeRepair(context, request)
@@ -110,7 +110,7 @@ async function encodeRepair(context: RouteContext, { ids, payload }: DeadRequeue
   throw new Refusal('PAYLOAD', `${cause}. Call deadLetters.requeue() in a program with that codec`)
 }
 
-/** Passes the next batch of selected dead letters to the job. Resolves to the cursor for the next request. */
+/** Passes the next batch of selected dead letters to the job. Resolves to the page token for the next request. */
 async function stepThrough(
   context: RouteContext,
   selection: RoutedSelection,

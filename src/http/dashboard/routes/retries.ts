@@ -66,7 +66,10 @@ async function listStep(scan: Scan, { error, after: cursor }: RetryQuery): Promi
   return { retries, ...(others > 0 && { others }), ...(next !== undefined && { after: encodeCursor(listing, next) }) }
 }
 
-/** Returns the handler of the route that moves the listed retries to the state `end`: ready or dead. */
+/**
+ * Returns the handler of the route that ends the wait of the listed messages. Depending on `end`, they are retried now,
+ * or become dead letters.
+ */
 export function endingAs(end: RetryEnd) {
   return async (context: RouteContext, { retries, error, endedRetriesTotal }: ListedRetries): Promise<EndedRetries> =>
     endChosenRetries(await scanOf(context), { retries, choice: { error }, endedRetriesTotal }, end)

@@ -65,8 +65,8 @@ export async function search(context: RouteContext, query: SearchQuery): Promise
 }
 
 /**
- * Whether a message has the error of the query. With `origin` or `originId`, the message must also be a routed dead
- * letter from that queue, or with that original id.
+ * Whether a message has the error of the query. With `origin` or `originId`, the message must also be a dead letter
+ * that `deadLetter({ to })` has moved here, with that original queue or that original id.
  */
 function matchesErrorAndOrigin(stored: Stored, { error, origin, originId }: SearchQuery): boolean {
   if ((origin ?? originId) === undefined) return fitsError(lastErrorOf(stored), { error })

@@ -50,7 +50,10 @@ export function showWhole(stored: Stored & { readonly stack?: string }, view: Vi
   }
 }
 
-/** Converts a claim for the table of oldest claims. If it has no progress value, its cursor is shown instead. */
+/**
+ * Converts a claim for the table of oldest claims. If it has no progress value, its saved position (cursor) is shown
+ * instead.
+ */
 export function showClaim(seen: SeenClaim): QueueHistory['claims'][number] {
   const { quietSince: _, waitsUntil: __, cursor, progress = advancedIn(cursor), ...claim } = seen
   const parts = describeParts(seen)

@@ -11,7 +11,7 @@ export const PAGE_SIZE = 100
 /** The maximum total payload size of one page. A page with a single message may exceed it. */
 export const PAGE_BYTES = 8 * 1_048_576
 
-/** How many messages fit into `PAGE_BYTES` if each has the queue's maximum payload size. */
+/** How many messages of the queue's maximum payload size fill `PAGE_BYTES`, rounded up. */
 export function safePageSize(open: { readonly settings: SharedSettings | undefined }): number {
   return Math.ceil(PAGE_BYTES / (open.settings ?? DEFAULT_SETTINGS).limits.maxPayloadBytes)
 }

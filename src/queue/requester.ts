@@ -3,8 +3,8 @@
  * `Requester`.
  *
  * A request is a message with a reserved id, and its reply is the result that is stored when that message is acked.
- * Whether the call succeeds, fails or times out, the message is afterwards cancelled in the store. The cancel deletes
- * whatever is left: the waiting message, the claimed message, or the reply.
+ * Whether the call succeeds, fails or times out, the message is afterwards cancelled in the store, unless its enqueue
+ * was refused. The cancel deletes whatever is left: the waiting message, the claimed message, or the reply.
  */
 
 import type { Outcome, RequestOptions } from '../contract/api/queue.ts'

@@ -103,7 +103,7 @@ export class ProcessSignals {
   /**
    * Raises a SIGINT again that arrived after `release()`, when our listener was only still there to ignore a duplicate
    * of the first Ctrl-C. A framework may have sent this signal after its clean-up, to end the process, and we must not
-   * swallow it.
+   * swallow it. Does nothing if the program had no SIGINT listener of its own, or still has one.
    *
    * If the program used a `process.once` listener, the two cases cannot be told apart. The program then first gets
    * `CLEAN_UP_MS` for its clean-up.

@@ -53,7 +53,8 @@ export class BurstRoom {
     const isAlone = Boolean(this.#own)
     if (this.#countLeaving(NEARLY_FULL - 1) > 0)
       return Math.max(1, this.#countWithin(this.#free / (isAlone ? 2 : WRITERS)))
-    // The queue is nearly full, so wait, unless all waiting parts fit. In that case, waiting would gain nothing.
+    // The queue is nearly full, so wait, unless all waiting parts fit beside the reserve for other workers. In that
+    // case, waiting would gain nothing.
     if (this.#countLeaving(isAlone ? 0 : WRITERS - 1) < this.#sizes.length) return 0
     return isAlone ? this.#sizes.length : 1
   }

@@ -86,7 +86,10 @@ export function startConsumer<T>(
   return consumer
 }
 
-/** Merges the options of a source with those of the sink. The sink's options win. */
+/**
+ * Merges the options of a source with those of the sink. The sink's options win, except that the default `drainMs` of
+ * `gracefulShutdown()` does not shorten the source's.
+ */
 export function mergeOptions(sink: ScopeOptions, source: SourceOptions): SourceOptions & ServiceMark {
   const { untilEmpty, until, graceMs } = sink
   const drainMs = drainMsOf(sink, source)

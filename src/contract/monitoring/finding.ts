@@ -148,8 +148,8 @@ export type RemedyAction =
       readonly keepPause?: true
       readonly pausesTotal?: number
       /**
-       * The number of paused keys, plus 1 if the whole queue is paused. With `pausesTotal`, which counts all pauses
-       * since the queue was created, it lets a tool detect that someone has paused or resumed in the meantime.
+       * The number of paused keys, plus 1 if the whole queue is paused. A tool can compare it with the current
+       * number, to detect that someone has paused or resumed since this finding was made.
        */
       readonly pausedCount?: number
     }

@@ -1,7 +1,6 @@
 /**
  * The in-memory counters for one key of a `rateLimit` without a `backend`. `limit.ts` creates one for each key.
  *
- *
  * There are two counters. `passes` makes deliveries leave the operator at even intervals. `calls` counts the actual
  * calls of the next handler or stage, and allows at most `limit` of them in any `perMs`.
  */

@@ -16,8 +16,8 @@ import type { SharedValidity } from './shared-validity.ts'
 
 /**
  * The store grants a permit (its permission to start calls) only if the permit starts within this time, plus two round
- * trips. A worker that holds a permit does not learn of a new `RetryAfter` pause, so permits must not be reserved far
- * ahead.
+ * trips. `booker.ts` extends that time after repeated refusals. A worker that holds a permit does not learn of a new
+ * `RetryAfter` pause, so permits must not be reserved far ahead.
  */
 const WITHIN_MS = 50
 /**

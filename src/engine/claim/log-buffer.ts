@@ -1,6 +1,7 @@
 /**
- * Buffers the lines of `delivery.log()` until the store has confirmed them. `Lease` owns the buffer. All unconfirmed
- * lines are sent with each lease renewal, and with the request that finally settles the message, such as its ack.
+ * Buffers the lines of `delivery.log()` until the store has confirmed them. `Lease` owns the buffer. The unconfirmed
+ * lines, at most the newest `LOG_LINES_KEPT`, are sent with each lease renewal, and with the request that finally
+ * settles the message, such as its ack.
  */
 
 import type { LogLine, NewLines } from '../../contract/driver/driver.ts'

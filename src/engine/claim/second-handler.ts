@@ -35,7 +35,7 @@ export function refusalOf({ reporter }: HeldClaim): PipelineError | undefined {
 /**
  * Checks that no other handler has already taken this message. Call it before a handler or a stage begins. If the other
  * handler has already acked the message, this only warns, because failing the pipeline would lose the message's
- * remaining work.
+ * remaining work. The check is skipped under `autoAck`, and after the message's signal has aborted.
  */
 export function checkNotTaken(held: HeldClaim): void {
   if (!held.handlers.isTaken || held.abortReason || held.options.autoAck) return

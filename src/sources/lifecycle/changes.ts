@@ -11,7 +11,8 @@ import { NEVER } from './message.ts'
  */
 export interface Changes {
   /**
-   * Whether the operation has made a message ready. A delay that elapses does not set this flag, because consumers have
+   * Whether waiting consumers should try to claim now, for example because the operation has made a message ready,
+   * resumed the queue or changed its settings. A delay that elapses does not set this flag, because consumers have
    * timers for delays.
    */
   isReady: boolean

@@ -36,8 +36,9 @@ export interface Counters extends Record<Total | keyof Losses | 'ready' | 'delay
   forgotten: number
   forgottenBefore: number
   /**
-   * When the queue next checks its follow-ups: messages that were enqueued with `ifExists: 'again'`, and wait for a
-   * running message with the same id. 0 if the queue has no follow-ups.
+   * When the queue next checks its follow-ups: newer versions of messages, which wait for a running message with the
+   * same id (see `follow-ups.ts`). 0 means that the queue has no follow-ups. After the last follow-up is gone, the next
+   * check resets the value to 0.
    */
   followUpsDueAt: number
   /** How many dead letters the `retention` setting has deleted. They are also counted in `purged`. */

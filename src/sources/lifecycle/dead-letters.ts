@@ -7,7 +7,7 @@ import { type Ending, type Message, NEVER } from './message.ts'
 import type { QueueStore } from './queue-store.ts'
 import { planRoom } from './room.ts'
 
-/** Deletes dead letters. Returns for each id whether it was a dead letter. */
+/** Deletes dead letters. Returns for each id whether a dead letter was deleted. */
 export function purgeDead(queue: QueueStore, ids: readonly string[], diedUntil = NEVER): boolean[] {
   return ids.map((id) => {
     const letter = deadLetterOf(queue, id, diedUntil)
@@ -16,7 +16,10 @@ export function purgeDead(queue: QueueStore, ids: readonly string[], diedUntil =
   })
 }
 
-/** Makes all of these dead letters ready again, or none. Returns for each id whether it was a dead letter. */
+/**
+ * Makes these dead letters ready again. If they do not all fit into the queue, it throws `QueueFullError` and changes
+ * nothing. Returns for each id whether a dead letter was requeued.
+ */
 export function requeueDead(queue: QueueStore, ids: readonly string[], diedUntil = NEVER): boolean[] {
   const dead = [...new Set(ids)].flatMap((id) => deadLetterOf(queue, id, diedUntil) ?? [])
   planRoom(queue, { coming: dead, replaced: [], dropsNone: true })

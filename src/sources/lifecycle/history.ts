@@ -33,8 +33,8 @@ export interface HistoryStore {
   list(filter: HistoryFilter, from?: number): Iterable<StoredFinished>
   deleteOldest(): void
   /**
-   * Deletes old messages until the history fits into `maxBytes`. One call measures or deletes about `limit` messages at
-   * most. Returns whether more work is left.
+   * Deletes old messages until the history fits into `maxBytes`, but always keeps the newest message. One call measures
+   * or deletes about `limit` messages at most. Returns whether more work is left.
    */
   trimToBytes(maxBytes: number, limit: number): boolean
 }
@@ -78,7 +78,8 @@ export function keepFinished(queue: Queue, message: Message, state: EndState, { 
 }
 
 /**
- * Deletes up to `limit` entries that exceed the limits of the `history` setting. Returns whether more need deleting.
+ * Deletes the entries that exceed the limits of the `history` setting: up to `limit` for their age or number, and then
+ * up to `limit` more for `maxBytes`. Returns whether more work is left.
  */
 export function trimHistory(queue: Queue, limit: number): boolean {
   // `undefined` means that the queue never had a history, so skip the read. A history that was turned off may still

@@ -9,8 +9,9 @@ import type { KeyLimits, KeyLimitsEntry, Page, Paged } from '../../contract/driv
 
 export interface KeyLimitStore {
   /**
-   * Returns the limits that `setKeyLimits` has stored for a key. The method is called whenever the stored state of any
-   * key changes. So in a queue where no key has its own limits, it must cost next to nothing.
+   * Returns the limits that `setKeyLimits` has stored for a key. In a queue with `perKey.concurrency` or a per-key
+   * `rate`, the method is called for most changes to the state of a key. So if no key has its own limits, it must cost
+   * next to nothing.
    */
   read(key: string): KeyLimits | undefined
   /** Stores the limits of a key, or deletes them if the value is `null`. */

@@ -21,8 +21,8 @@ import { type Listed, positionIn } from './order.ts'
 import type { QueueStore } from './queue-store.ts'
 
 /**
- * How many dead letters one page scans when the listing is filtered by key. On etcd, the scan also reads their
- * payloads.
+ * How many dead letters one page scans when the listing is filtered by key, unless the page's `limit` is larger. On
+ * etcd, the scan also reads their payloads.
  */
 const LETTERS_SEARCHED = 100
 

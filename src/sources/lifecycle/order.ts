@@ -9,7 +9,7 @@
  *   with ageing     all priorities up to the cap share one rank, and `place` is the time of arrival plus `stepMs` for
  *                   each level of priority. Priorities above the cap keep their own ranks
  *
- * The sort key never changes while a message waits, so ageing needs no timer.
+ * The passage of time does not change the sort key of a waiting message, so ageing needs no timer.
  */
 import { type Ageing, MAX_PRIORITY } from '../../contract/settings/settings.ts'
 import type { Message } from './message.ts'

@@ -155,8 +155,9 @@ function sharesOf(queue: QueueStore, { coming, replaced }: Exchange): Map<string
 }
 
 /**
- * Yields the ready messages of a key, oldest first. Each page is larger than the last, because every page may cost a
- * read of the store.
+ * Yields the ready messages of a key that may be evicted, oldest first. That excludes those in `replacedIds`, and all
+ * messages if `whenFull` is `'reject'`. Each page is larger than the last, because every page may cost a read of the
+ * store.
  */
 function* droppableOf(queue: QueueStore, key: string, replacedIds: ReadonlySet<string>): Generator<Message, undefined> {
   if (queue.settings.limits.whenFull === 'reject') return

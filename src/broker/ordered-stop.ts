@@ -31,8 +31,9 @@ export class OrderedStop {
   }
 
   /**
-   * Gives order priority over `GATHER_MS`. After that time, the engine is told that its releases have succeeded, but
-   * the messages stay on the shelf until the drain has finished.
+   * Makes releases keep their order even if the shutdown takes longer than `GATHER_MS`. After that time, the engine is
+   * told that its releases have succeeded, but the messages really stay in memory until the running handlers have
+   * finished.
    */
   outlastDrains(): void {
     this.#outlastsDrain = true
@@ -43,8 +44,8 @@ export class OrderedStop {
    * been sent.
    */
   release(arrival: Arrival): Promise<unknown> {
-    // Reuse a pending result. A newly started consumer may have taken the message from the shelf, and may now release
-    // it a second time.
+    // Reuse a pending result. A newly started consumer may have taken the message from the in-memory buffer, and may
+    // now release it a second time.
     const answer = this.#answers.getOrInsertComputed(arrival, () => Promise.withResolvers<unknown>())
     this.shelf.add(arrival, 0)
     this.#startTimer()

@@ -26,7 +26,10 @@ const POLL_MS = 200
 
 export interface Received {
   readonly arrivals: readonly Arrival[]
-  /** True if the messages come from the shelf, so part of their lease has already elapsed. */
+  /**
+   * True if the messages were waiting in memory instead of coming fresh from the broker, so part of their lease has
+   * already elapsed.
+   */
   readonly areFromShelf?: boolean
   /** Set if the queue is empty. The next `receive()` is due in this many milliseconds. */
   readonly pollMs?: number
@@ -71,8 +74,8 @@ export class Receiver {
   }
 
   /**
-   * The `OrderedStop` through which releases should go, but only while all consumers are shutting down. If another
-   * consumer is still running, there is no order to preserve.
+   * The object that sends releases to the broker oldest first (`OrderedStop`). It is returned only while all consumers
+   * are shutting down. If another consumer is still running, there is no order to preserve.
    */
   get orderedStop(): OrderedStop | undefined {
     return this.#consumers.size > 0 && [...this.#consumers].every(({ aborted }) => aborted) ? this.stop : undefined
@@ -89,14 +92,14 @@ export class Receiver {
     const pause = obstacle === undefined ? this.#backgroundPolls.get(signal) : this.#pause(obstacle)
     if (pause === undefined && !this.#isIdle) return this.#behindShelf(await this.#ask(request, max, 0), request)
     request.onWait?.()
-    // If a shelved message becomes due during the wait, return nothing, and let the next claim take it. The concurrency
-    // slots may have filled meanwhile.
+    // If a message that is waiting in memory becomes due during the wait, return nothing, and let the next claim take
+    // it. The concurrency slots may have filled meanwhile.
     return (await (pause === undefined ? this.#wait(request) : shelf.unlessDue(pause))) || { arrivals: [] }
   }
 
   /**
-   * Unregisters a consumer that has shut down. The source's last consumer releases all shelved messages, and the
-   * adapter's last consumer closes the adapter.
+   * Unregisters a consumer that has shut down. The source's last consumer releases all messages that are waiting in
+   * memory, and the adapter's last consumer closes the adapter.
    */
   async leave(consumer: AbortSignal): Promise<void> {
     if (!this.#consumers.delete(consumer)) return
@@ -109,8 +112,8 @@ export class Receiver {
   }
 
   /**
-   * Orders newly received messages behind any that the engine has shelved during the `receive()`, so that they do not
-   * overtake them.
+   * Orders newly received messages behind any that the engine has put back into memory during the `receive()`, so that
+   * the new messages do not overtake the older ones.
    */
   #behindShelf(received: Received, { max, signal }: Request): Received {
     if (!this.shelf.mayHaveReady || signal.aborted) return received
@@ -118,11 +121,11 @@ export class Receiver {
     return { arrivals: this.shelf.take(max), areFromShelf: true }
   }
 
-  /** Long-polls for one message. Resolves to `undefined` if a shelved message becomes due first. */
+  /** Long-polls for one message. Resolves to `undefined` if a message that is waiting in memory becomes due first. */
   async #wait(request: Request): Promise<Received | undefined> {
     const asking = this.#ask(request, 1, WAIT_MS)
     const received = await this.shelf.unlessDue(asking)
-    // Do not report an empty queue while messages may be waiting for their key's cooldown to end.
+    // Do not report an empty queue while messages may be waiting in memory because a `RetryAfter` has paused their key.
     if (received?.pollMs && this.shelf.cooldowns.isAnyRunning)
       return void (await this.shelf.unlessDue(sleep(this.clock, received.pollMs)))
     if (received) return received

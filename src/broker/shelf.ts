@@ -16,8 +16,8 @@ import { KeyCooldowns } from './keys.ts'
 import { Load } from './load.ts'
 
 /**
- * How long a due message may stay untaken. The consumer is then probably paused, so the due messages are released for
- * other consumers, if `mayGoBack` allows it.
+ * How long a message may stay in this buffer after its delay has elapsed. If the engine has not claimed it by then, the
+ * consumer is probably paused, so the due messages are released for other consumers, if `mayGoBack` allows it.
  */
 const MAX_DUE_MS = 300_000
 /**
@@ -43,8 +43,8 @@ export class Shelf {
   readonly #due: Entry[] = []
   readonly #listeners = new Set<() => void>()
   /**
-   * False while every due message is blocked by a cooldown. It saves each claim from scanning the backlog of a paused
-   * key.
+   * False while all due messages belong to keys that a `RetryAfter` has paused. It saves each claim from scanning the
+   * backlog of a paused key.
    */
   #mayHaveReady = false
 
@@ -55,14 +55,17 @@ export class Shelf {
   }
 
   /**
-   * The text for a warning, if the source must not receive more messages because the shelf is full or all keys are
-   * paused. Otherwise `undefined`.
+   * The text for a warning, if the source must not receive more messages because this buffer of waiting messages is
+   * full or all keys are paused. Otherwise `undefined`.
    */
   get obstacle(): string | undefined {
     return this.#load.obstacle ?? this.cooldowns.obstacle
   }
 
-  /** How many due messages wait only for their key's cooldown. Returns 0 while any message may be ready. */
+  /**
+   * How many due messages wait only because a `RetryAfter` has paused their key. Returns 0 while any message may be
+   * ready.
+   */
   get cooling(): number {
     return this.#mayHaveReady ? 0 : this.#due.length
   }
@@ -72,8 +75,8 @@ export class Shelf {
   }
 
   /**
-   * Returns whether a message must wait on the shelf, because its key is in a cooldown, or because it would overtake a
-   * due message of its key.
+   * Returns whether a message must wait in this buffer, because a `RetryAfter` has paused its key, or because it would
+   * overtake a due message of its key.
    */
   blocks({ key, order }: Arrival): boolean {
     if (this.cooldowns.holds(key)) return true
@@ -90,7 +93,7 @@ export class Shelf {
     this.#plan(entry, arrival.leaseExpiresAt - (2 / 3) * arrival.leaseMs - now)
   }
 
-  /** Removes and returns up to `max` of the oldest due messages, skipping keys that are in a cooldown. */
+  /** Removes and returns up to `max` of the oldest due messages, skipping keys that a `RetryAfter` has paused. */
   take(max: number): Arrival[] {
     if (!this.#mayHaveReady) return []
     const entries: Entry[] = []
@@ -103,12 +106,12 @@ export class Shelf {
     return entries.map((entry) => this.#remove(entry))
   }
 
-  /** Removes and returns all due messages that match `isWanted`, even if their key is in a cooldown. */
+  /** Removes and returns all due messages that match `isWanted`, even if a `RetryAfter` has paused their key. */
   takeAllDue(isWanted = (_: Arrival) => true): Arrival[] {
     return this.#due.filter(({ arrival }) => isWanted(arrival)).map((entry) => this.#remove(entry))
   }
 
-  /** Waits for `work`, but resolves to `undefined` early if a shelved message becomes due. */
+  /** Waits for `work`, but resolves to `undefined` early if a message in this buffer becomes due. */
   async unlessDue<R>(work: Promise<R>): Promise<R | undefined> {
     const { promise: due, resolve } = Promise.withResolvers<undefined>()
     const onDue = (): void => resolve(undefined)
@@ -136,16 +139,17 @@ export class Shelf {
   }
 
   /**
-   * Extends a shelved message's lease, and marks the message as due if its delay has elapsed. Extending at that moment
-   * verifies the claim, so that no handler gets a message whose claim was lost with its connection.
+   * Extends the lease of a message that is waiting in this buffer, and marks the message as due if its delay has
+   * elapsed. Extending at that moment verifies the claim, so that no handler gets a message whose claim was lost with
+   * its connection.
    */
   async #extend(entry: Entry): Promise<void> {
     const { arrival, dueAt } = entry
     const leftMs = dueAt - this.clock.now()
     if (leftMs <= -MAX_DUE_MS && entry.isDue && this.mayGoBack(arrival))
       return void Promise.allSettled(releaseInOrder(this.takeAllDue(this.mayGoBack), this.clock).values())
-    // Extend the lease to cover the key's cooldown, such that the next extension comes shortly before the cooldown
-    // ends.
+    // If a `RetryAfter` has paused the key, extend the lease to cover that pause. The next extension then comes shortly
+    // before the pause ends.
     const coolingMs = this.cooldowns.leftMs(arrival.key) - arrival.leaseMs / 2
     const extensionMs = Math.min(Math.max(0, leftMs, coolingMs), MAX_EXTENSION_MS)
     const grantedMs = await arrival.extend(extensionMs + arrival.leaseMs).catch(() => 0)

@@ -22,7 +22,10 @@ const GROUPING = { ...IN_TERMINAL, maxGroups: 100 }
 
 type Options = Choice & { readonly url: string; readonly purge?: true }
 
-/** An example from a group of routed dead letters: its original id, and with `--id` its details. */
+/**
+ * An example from a group of dead letters that `deadLetter({ to })` has moved: its original id, and with `--id` its
+ * details.
+ */
 interface Sample {
   readonly id: string
   readonly details: string | false
@@ -31,8 +34,8 @@ interface Sample {
 }
 
 /**
- * Lists the matching routed dead letters that a requeue or a purge of the queue's own dead letters did not touch.
- * Resolves to `''` if there are none.
+ * After a requeue or a purge of a queue's own dead letters, lists the matching ones that were not touched, because
+ * `deadLetter({ to })` has moved them to another queue. Resolves to `''` if there are none.
  */
 export async function describeStaying(opened: OpenedQueue, options: Options): Promise<string> {
   const routed = await describeRouted(opened, options)
@@ -49,8 +52,8 @@ export async function warnOfLetters(queue: Queue, states: readonly LetterState[]
 }
 
 /**
- * Returns the command that deletes a routed dead letter. It uses the id in the holding queue, because two dead letters
- * may have the same original id.
+ * Returns the command that deletes a dead letter that `deadLetter({ to })` has moved to another queue. It uses the id
+ * in that queue, because two dead letters may have the same original id.
  */
 export function purgeLine({ holder, id, state }: Pick<HeldLetter, 'holder' | 'id' | 'state'>, url: string): string {
   return state === 'dead'
@@ -59,8 +62,8 @@ export function purgeLine({ holder, id, state }: Pick<HeldLetter, 'holder' | 'id
 }
 
 /**
- * Formats the matching routed dead letters, with one section for each pair of original queue and holding queue.
- * Resolves to `''` if there are none.
+ * Formats the matching dead letters that `deadLetter({ to })` has moved, with one block of text for each pair of
+ * original queue and target queue. Resolves to `''` if there are none.
  */
 export async function describeRouted({ backend, queue }: OpenedQueue, options: Options): Promise<string> {
   const holders = await groupByHolder(backend, queue.name, options, GROUPING, (letter) => ({

@@ -10,7 +10,8 @@ import { isMarked, isSameStore } from './mark.ts'
 import type { Queues, Side } from './side.ts'
 
 /**
- * In a workflow's queue, a delayed message that is due this far in the future cannot be the lease of a running step.
+ * In a workflow's queue, a running `run.do` step shows as a delayed message that is due soon. A delayed message that is
+ * due this far in the future only stores data.
  */
 const FAR_MS = 365 * 86_400_000
 const USE_EMPTY_TARGET = 'Copy to an empty store'
@@ -48,7 +49,8 @@ export async function checkSource(from: Side, { now, hasInbox }: ExportedQueue):
   for await (const delayed of from.pages(from.name.startsWith(WORKFLOW) ? ['delayed'] : [])) {
     const leases = delayed.filter(({ id }) => id.startsWith(ATTEMPTS))
     refuseLive('a step at work', leases)
-    // Stop once the due times are too late for leases. What follows are the stored histories of all runs.
+    // Stop once the due times are too far ahead to belong to running steps. The remaining delayed messages store the
+    // histories of all runs.
     if (delayed.some(({ dueAt = 0 }) => dueAt - now >= FAR_MS)) break
   }
   if (!hasInbox) return

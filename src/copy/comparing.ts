@@ -138,8 +138,8 @@ function digestOf(earlier: string | undefined, id: string): string {
 }
 
 /**
- * Filters out the follow-ups that the target has already promoted to replace their original message. Importing them
- * again would process them twice.
+ * Filters out the *follow-ups* (newer versions of a claimed message, enqueued with `ifExists: 'again'`) that have
+ * already replaced their original message in the target store. Importing them again would process them twice.
  */
 export async function withoutPromoted(page: readonly ExportedMessage[], to: Side): Promise<readonly ExportedMessage[]> {
   if (!page.some(isFollowUp)) return page
@@ -181,8 +181,8 @@ function compare(one: ExportedMessage, other: ExportedMessage, now: number): Dif
 }
 
 /**
- * Whether two messages could be the same follow-up, promoted separately in each store. Promotion sets `enqueuedAt`, so
- * their timestamps then differ.
+ * Whether two messages could be the same *follow-up* (a newer version of a claimed message) that has replaced its
+ * original separately in each store. That replacement sets `enqueuedAt`, so their timestamps then differ.
  */
 function mayBothBePromoted(one: ExportedMessage, other: ExportedMessage): boolean {
   return (

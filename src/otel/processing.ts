@@ -106,8 +106,8 @@ export function onFailed(delivery: Delivery<unknown>, error: unknown, isChild: b
 }
 
 /**
- * Records when deliveries leave a stage. If a `for await` loop follows, its processing time is measured from then, so
- * that it excludes the stage.
+ * Records when messages leave an operator such as `mapPayload` (a *stage*). If a `for await` loop follows, its
+ * processing time is measured from then, so that it excludes the operator's time.
  */
 export function onStageEnded(deliveries: Deliveries): void {
   for (const delivery of deliveries) {
@@ -147,8 +147,8 @@ function onSettled(delivery: Delivery<unknown>, attempt: Attempt): void {
 }
 
 /**
- * Returns the tracing state of a delivery. A part that no handler has run on has none, and uses the state of its whole
- * message.
+ * Returns the tracing state of a delivery. If an operator has split a message into rows (*parts*), a row on which no
+ * handler has run uses the state of its whole message.
  */
 function attemptOf(delivery: Delivery<unknown>): Attempt | undefined {
   return attempts.get(heldOf(delivery)) ?? attempts.get((delivery as DeliveryHandle<unknown>).root)
@@ -208,7 +208,8 @@ class Processing {
     const durationMs = performance.now() - this.startedAt
     const held = this.claims[0] as HeldClaim
     let ownMs = this.isHandler ? durationMs : timeWithoutStages(held, durationMs)
-    // Record a failure before the handler with a duration of 0, because alerts count the errors of this metric.
+    // If a message failed before it reached the handler, still record it in the duration metric, with a duration of 0.
+    // Alerts count errors with this metric, and would otherwise miss the failure.
     if (hasFailed && !hasReachedHandler(failedPartOf(held))) ownMs ??= 0
     if (ownMs !== undefined) instruments().processDuration.record(ownMs / 1_000, this.#labels)
     if (outcome) this.#span.setAttribute(OUTCOME, outcome)
@@ -221,8 +222,9 @@ function hasReachedHandler({ step }: HeldClaim): boolean {
 }
 
 /**
- * Returns how long a `for await` loop or a subscriber has worked on a message, excluding upstream stages. Returns
- * `undefined` if the message ended in a stage, or if a handler has recorded its own duration.
+ * Returns how long a `for await` loop or a subscriber has worked on a message, excluding upstream operators such as
+ * `mapPayload`. Returns `undefined` if the message ended in such an operator, or if a handler has recorded its own
+ * duration.
  */
 function timeWithoutStages(held: HeldClaim, durationMs: number): number | undefined {
   if (held.isSplit || held.step?.stage !== undefined) return undefined

@@ -22,8 +22,8 @@ export type Waiter = 'test' | 'flush' | 'expectation' | 'nobody'
 
 const DEFAULT_FRAMES = 100_000
 /**
- * How often the last frame may be moved later. This ends work that would never end, such as an `interval` without an
- * unsubscribe.
+ * How many times a marble test's virtual clock may be extended because work is still scheduled. This ends work that
+ * would never end, such as an `interval` without an unsubscribe.
  */
 const MAX_EXTENSIONS = 1_000
 /** A timer this far ahead is treated as never firing, like the timer of a `waitFor` without a timeout. */
@@ -66,7 +66,10 @@ export class Horizon {
     if (this.#scheduler.frame >= this.lastFrame) this.#maxExtensions = 0
   }
 
-  /** Moves the last frame to `frame`, if `maxFrames` allows that and the `waiter` needs it. */
+  /**
+   * Lets the virtual clock run until `frame`, if the `maxFrames` option allows that, and if `waiter` (whatever is
+   * waiting for the clock) needs it.
+   */
   extendTo(frame: number, waiter: Waiter): void {
     if (this.#isFixed || frame === Number.POSITIVE_INFINITY) return
     const isNeeded =

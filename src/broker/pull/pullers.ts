@@ -22,7 +22,10 @@ export interface Puller {
 
 export class Pullers {
   readonly make: (leaseMs: number) => Puller
-  /** The puller of each running consumer. A consumer is identified by the abort signal in its `ReceiveTerms`. */
+  /**
+   * For each running consumer, the object that requests its messages from the broker. A consumer is identified by the
+   * abort signal in its `ReceiveTerms`.
+   */
   readonly #running = new Map<AbortSignal, Puller>()
   readonly #stops = new Map<Puller, Promise<unknown>>()
 

@@ -38,8 +38,8 @@ export class RabbitChannel {
   readonly delayed: Load
   readonly onClosed: () => void
   /**
-   * Called for each claimed message that returns to the queue without a settlement, because its lease has expired or
-   * the channel has closed.
+   * Called for each claimed message that returns to the queue without an ack or a requeue by this process, because its
+   * lease has expired or the channel has closed.
    */
   readonly onLost: (message: AmqpMessage) => void
   readonly #unsettled = new Map<AmqpMessage, Window | undefined>()

@@ -15,7 +15,10 @@ export const MAX_UNWANTED_MS = 60_000
 export class Demand {
   readonly fixedPrefetch: number | undefined
   #peak = 1
-  /** When a pipeline last wanted more than half of the peak. `#peakSince` is the highest demand since then. */
+  /**
+   * When a pipeline last wanted more than half of the peak number of messages, which determines the prefetch count.
+   * `#peakSince` is the highest demand since then.
+   */
   #neededAt = 0
   #peakSince = 1
 
@@ -36,8 +39,9 @@ export class Demand {
   }
 
   /**
-   * Lowers the peak to the recent demand, and returns true, if the message that arrived at `arrivedAt` has waited too
-   * long, and no pipeline has needed the high prefetch since then.
+   * Lowers the prefetch count to what the pipelines have recently wanted, and returns true if it did. It does so only
+   * if the buffered message that arrived at `arrivedAt` has waited too long, and no pipeline has needed the high
+   * prefetch since then.
    */
   tryShrink(arrivedAt: number): boolean {
     if (arrivedAt <= this.#neededAt || clock.now() - arrivedAt < MAX_UNWANTED_MS) return false

@@ -15,8 +15,8 @@ export function messageOf<Receipt>(raw: AmqpMessage, receipt: Receipt, deliveryC
     if (typeof value !== 'object') headers[header] = String(value)
   headers['amqp-routing-key'] = fields.routingKey
   return {
-    // Without a `messageId`, use a random id rather than a hash of the body. With a hash, a forward would drop the
-    // second of two identical messages as a duplicate.
+    // Without a `messageId`, use a random id rather than a hash of the body. With a hash, two identical messages would
+    // have the same id. If they were forwarded to a Millrace queue, the second would be dropped as a duplicate.
     id: messageId ? String(messageId) : randomUUID(),
     receipt,
     bytes: content,

@@ -22,8 +22,8 @@ export class Opening {
   }
 
   /**
-   * Starts a try if one is due. Every call resolves to the same winning subscription, or rejects if the latest try has
-   * failed.
+   * Starts a new attempt to subscribe if one is due. Every call resolves to the first subscription that RabbitMQ
+   * confirms, or rejects if the latest attempt has failed.
    */
   subscribe({ leaseMs, signal }: ReceiveTerms): Promise<Subscription> {
     if (!this.#isDecided && clock.now() >= this.#triesAgainAt) {
@@ -43,8 +43,8 @@ export class Opening {
   async #try(number: number, consumer: AbortSignal): Promise<void> {
     try {
       const subscription = await this.openChannel()
-      // Only the latest try may subscribe. After an outage, all tries get their channels at once, and each message
-      // pushed to a second channel would waste a delivery.
+      // Only the latest attempt may subscribe. After an outage, all pending attempts get their channels at once. Only
+      // one channel is kept, so each message that RabbitMQ pushed to another would waste a delivery.
       if (this.#isDecided || number < this.#tries) return await subscription.close()
       this.#open.add(subscription)
       await subscription.join(consumer)

@@ -104,8 +104,8 @@ export class Subscription {
     const [oldest] = this.#arrived
     if (oldest && this.demand.tryShrink(oldest.at)) this.#pushes.shrinkTo(this.demand.prefetch)
     const wasSubscribed = this.#pushes.isOpen
-    // If `#subscribing` is unset, an earlier consumer's shutdown has cancelled the subscription while its drain keeps
-    // the channel open. Resubscribe with a timeout.
+    // If `#subscribing` is unset, an earlier consumer's shutdown has cancelled the subscription, but the channel is
+    // still open because that consumer's handlers are still running. Resubscribe with a timeout.
     if (this.#subscribing === undefined) void this.#closeIfSilent(this.join(signal), leaseMs)
     else void this.join(signal)
     const mustPing = waitMs > 0 && wasSubscribed && !this.#isIdle && this.#mustWait(signal)
@@ -198,8 +198,9 @@ export class Subscription {
   }
 
   /**
-   * Shrinks the prefetch to 1, and requeues the buffered messages. The new subscription must first be filled with one
-   * message. Otherwise it would take a requeued message, and `Returns` would not see the queue grow.
+   * Shrinks the prefetch to 1, and requeues the buffered messages. That replaces the subscription, and the new one must
+   * first receive one message, so that its prefetch is full. Otherwise it would take a requeued message, and the code
+   * that polls the queue's length (`Returns`) would not see the queue grow.
    */
   async #giveBack(): Promise<void> {
     const pushes = this.#pushes
@@ -287,8 +288,8 @@ export class Subscription {
   }
 
   /**
-   * Tries to get another message, by growing the prefetch or else by fetching one. If neither is possible, `explains`
-   * is set and the queue is not empty, resolves to the reason, for a warning.
+   * Tries to get another message, by growing the prefetch or else by fetching one. If neither is possible although the
+   * queue is not empty, and `explains` is set, it resolves to the reason as a warning text.
    */
   async #fetch(leaseMs: number, explains: boolean): Promise<string | undefined> {
     const growing = this.#pushes.growTo(this.demand.prefetch)

@@ -16,8 +16,8 @@ export class Group {
   readonly followers: Message[] = []
   #leaseEndsAt: number
   /**
-   * Becomes false when the release of the followers begins. It stays false if the release fails, because the request
-   * may still have reached SQS.
+   * Becomes false when the release of the FIFO group's waiting messages (the *followers*) begins. It stays false if the
+   * release fails, because the request may still have reached SQS.
    */
   #isClaimed = true
   #lastCall: Promise<unknown> = Promise.resolve()
@@ -33,7 +33,10 @@ export class Group {
     return this.#leaseEndsAt <= clock.now()
   }
 
-  /** Extends the leases of the head and of all followers. Resolves to the result for the head. */
+  /**
+   * Extends the leases of the FIFO group's running message (the *head*) and of all messages that wait behind it.
+   * Resolves to the result for the head.
+   */
   extend(leaseMs: number): Promise<unknown> {
     return this.#inTurn(async () => {
       const ofHead = this.verbs.extend(this.head.receipt, leaseMs)
@@ -47,15 +50,16 @@ export class Group {
   }
 
   /**
-   * Promotes the first follower to head, calls `onHead`, and puts that message into the intake. If the followers may no
-   * longer run, for example during a shutdown, releases them instead.
+   * Lets the next waiting message of the FIFO group run: makes it the group's *head*, calls `onHead`, and puts it into
+   * the buffer from which `receive()` takes messages. If the waiting messages may no longer run, for example during a
+   * shutdown, releases them instead.
    */
   advance(onHead: () => void): Promise<void> {
     const { intake } = this
     const leasedAt = (): number => Math.min(clock.now(), this.#leaseEndsAt - intake.leaseMs)
     return this.#inTurn(async () => {
-      // Extend an old lease here. The intake would do it too, but would block the other groups meanwhile. A failure can
-      // be ignored, because the intake then retries the extension.
+      // Extend an old lease here. The buffer from which `receive()` takes messages would do that too, but would block
+      // the other FIFO groups meanwhile. A failure can be ignored, because that buffer then retries the extension.
       if (leasedAt() + MAX_AGE_MS < clock.now()) await this.#extendFollowers(intake.leaseMs).catch(() => {})
       const next = this.#mayRun && this.followers.shift()
       if (!next) return this.#releaseFollowers()
@@ -80,8 +84,8 @@ export class Group {
   }
 
   /**
-   * Extends the followers' leases. If any claim in the group turns out to be lost, releases all followers, because none
-   * may overtake that message.
+   * Extends the leases of the FIFO group's waiting messages. If the claim on any message of the group turns out to be
+   * lost, releases all waiting messages, because none may overtake that message.
    */
   async #extendFollowers(leaseMs: number, ofHead?: unknown): Promise<void> {
     if (!this.#mayRun) return

@@ -20,8 +20,8 @@ export class Groups implements Verbs {
   readonly redrive: Redrive
   readonly failurePredictor = new FailurePredictor()
   /**
-   * The groups that have followers, by their head's receipt handle. A group is kept after a failed call, because the
-   * engine retries that call.
+   * The FIFO groups that have messages waiting in memory, by the receipt handle of each group's running message. A
+   * group is kept after a failed call, because the engine retries that call.
    */
   readonly #byHead = new Map<string, Group>()
   readonly #advancing = new Set<Group>()
@@ -31,9 +31,12 @@ export class Groups implements Verbs {
     this.redrive = redrive
   }
 
-  /** Sorts the messages of one response into groups. Keeps the followers, and returns the head of each group. */
+  /**
+   * Sorts the messages of one response into FIFO groups. Returns the first message of each group, and keeps the others
+   * in memory.
+   */
   admit(messages: readonly Message[], intake: Intake): Message[] {
-    // Forget expired groups, because the engine never settles a head whose lease has expired.
+    // Forget expired groups, because the engine never acks or releases a message whose lease has expired.
     for (const [receipt, group] of this.#byHead) if (group.isExpired) this.#byHead.delete(receipt)
     const groups = new Map<string | undefined, Group>()
     for (const message of messages) {
@@ -48,7 +51,10 @@ export class Groups implements Verbs {
     return [...groups.values()].map(({ head }) => head)
   }
 
-  /** Returns how many followers are about to become heads, and enter this intake. */
+  /**
+   * Returns how many waiting messages are about to become the first of their FIFO group, and so be added to the buffer
+   * `intake`.
+   */
   countComing(intake: Intake): number {
     return [...this.#advancing].filter((group) => group.intake === intake).length
   }
@@ -79,23 +85,24 @@ export class Groups implements Verbs {
 
   async #releaseHead(group: Group, delayMs: number): Promise<unknown> {
     const { receipt, deliveryCount = 1 } = group.head
-    // After its last delivery, SQS moves the head to its dead-letter queue. Run the followers instead of releasing
-    // them, because SQS would move them there too, although they have never run.
+    // After a message's last delivery, SQS moves it to its dead-letter queue. Run the later messages of its FIFO group
+    // now instead of releasing them. SQS would otherwise move them there too, although they have never run.
     if (!group.intake.isStopped && (await this.redrive.isLastDelivery(deliveryCount))) {
       const answer = this.verbs.release(receipt, delayMs)
       void this.#advanceAfter(answer, group)
       return answer
     }
-    // Release the followers first, while the hidden head still locks the group. If the head became visible first, SQS
-    // could deliver the group with a gap.
+    // Release the later messages of the FIFO group first, while its first message is still hidden and so locks the
+    // group. If the first message became visible earlier, SQS could deliver the group with a gap.
     await group.releaseFollowers()
     this.#byHead.delete(receipt)
     return this.verbs.release(receipt, delayMs)
   }
 
   /**
-   * Promotes the next follower once SQS has answered the head's ack or release. It registers as a pending request in
-   * the intake, so that `receive()` and a shutdown both wait for that follower.
+   * Lets the next message of a FIFO group run, once SQS has answered the ack or the release of the previous one. The
+   * wait is registered like a pending receive request, so that `receive()` and a shutdown both wait for that next
+   * message.
    */
   async #advanceAfter(answer: unknown, group: Group): Promise<void> {
     const { receipt } = group.head
@@ -105,8 +112,8 @@ export class Groups implements Verbs {
       await ((await answer) === false ? group.releaseFollowers() : group.advance(() => this.#track(group)))
       this.#byHead.delete(receipt)
     } catch {
-      // Ignore the error. The caller already gets the head's error, and followers whose release has failed return when
-      // their leases expire.
+      // Ignore the error. The caller already gets the error for the group's first message. Later messages whose release
+      // has failed return when their leases expire.
     }
     this.#advancing.delete(group)
     request.end()

@@ -126,8 +126,8 @@ class Import {
       () => `Stored ${enqueued} in ${shellWord(queue)}.${others}`,
     )
     if (problem !== undefined) fail(problem + this.#wayOn())
-    // An import that stops after its last line suggests the following line number. So only a `--from-line` beyond that
-    // is an error.
+    // An import that was stopped just after its last line tells the user to continue with the next line number,
+    // although that line does not exist. So `--from-line` is an error only if it is higher than that.
     else if (this.#nextLine > this.#lastLine + 1)
       fail(`--from-line ${this.#nextLine} is past the end, because the last ${this.#unit} is ${this.#lastLine}`)
   }

@@ -52,7 +52,10 @@ export function NoneFound({ gap, ...whole }: NoneFoundProps) {
 
 interface LoadedProps<T> {
   answer: Answer<T>
-  /** Set this if the data fills only one card, in a view that already reports outages itself. */
+  /**
+   * Set this if the data fills only one card of a view. During an outage, the card then only notes that its data is
+   * old, because the surrounding view reports the outage.
+   */
   isPart?: boolean
   children: (data: T, steady: T) => ComponentChildren
 }

@@ -7,7 +7,10 @@ import { signal } from '@preact/signals'
 import { serverNow } from './api.ts'
 
 export const POLL_MS = 2000
-/** After the pointer has rested this long, the user no longer counts as about to click, and rows may move again. */
+/**
+ * Table rows keep their order while the user seems about to click one. Once the pointer has rested for this long, the
+ * rows may be reordered again.
+ */
 const AIM_MS = 6000
 
 export const isPaused = signal(false)

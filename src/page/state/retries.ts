@@ -73,7 +73,10 @@ function refuse(reason: string): undefined {
   return undefined
 }
 
-/** Returns a sentence about messages that are still being retried after "give up", or `''` if there are none. */
+/**
+ * Returns a sentence about messages that are still being retried after the user has chosen to give up their retries, or
+ * `''` if there are none.
+ */
 async function describeMissed(queue: string, error: string | undefined): Promise<string> {
   const url = urlOf(['queues', queue, 'retries'], { error })
   const step = await get<RetryList>(url, new AbortController().signal, SLOW_MS).catch(() => undefined)

@@ -32,7 +32,7 @@ type Mode = 'live' | 'scan' | 'once'
 interface Reading<T> extends Omit<Answer<T>, 'steady'> {
   /** The access key and the URL of the request. */
   readonly source: string
-  /** The value of the `changes` signal when the request began. */
+  /** How many writes this tab had made (the `changes` signal) when the request began. */
   readonly change?: number
 }
 
@@ -75,8 +75,8 @@ export function useReading<T>(
   const reading = last.source === source ? last : { source }
   useTally(outages, reading.error?.isOutage === true)
   useTally(staleAnswers, reading.isStale === true)
-  // Freeze `isStale` along with the rows, because its notice would shift them too. The top bar shows the staleness
-  // immediately.
+  // While the user is about to click, rows are kept from moving. Freeze `isStale` too, because showing its "out of
+  // date" notice would also shift the rows. The top bar shows the staleness immediately.
   const { data: steady, isStale = false } = useSteady(reading)
   return steady === undefined ? reading : { ...reading, steady, isStale }
 }

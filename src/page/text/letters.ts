@@ -9,15 +9,18 @@ const LIST = new Intl.ListFormat('en-GB')
 
 export const UNREAD_HOLDERS = 'The dead letters that were routed to other queues have not all been read yet.'
 
-/** Returns the id to display. For a routed dead letter, that is its original id. */
+/**
+ * Returns the id to display. For a dead letter that `deadLetter({ to })` has moved to another queue, that is the id
+ * that it had in its original queue.
+ */
 export function nameOfMessage({ id, origin }: { id: string; origin?: Message['origin'] }): string {
   return (origin?.id ?? id) + (origin?.part === undefined ? '' : `, part ${origin.part}`)
 }
 
 /**
- * Presents an untouched routed dead letter as dead. Technically it is ready in the queue that holds it, but "Ready,
- * attempt 1" would suggest that the job is about to run. Once a worker of that queue has claimed it or failed on it,
- * its real state is shown.
+ * Shows a dead letter that `deadLetter({ to })` has moved to another queue with the state "dead". Technically it is a
+ * ready message in that queue, but "Ready, attempt 1" would suggest that the job is about to run. Once a worker of that
+ * queue has claimed it or failed on it, its real state is shown.
  */
 export function asShown(message: Message): Message {
   const { origin, state, errors, enqueuedAt } = message
@@ -25,7 +28,7 @@ export function asShown(message: Message): Message {
   return { ...message, state: 'dead', attempt: origin.attempts, errors: [origin.reason], deadAt: enqueuedAt }
 }
 
-/** Counts a queue's dead letters, including those that were routed to other queues. */
+/** Counts a queue's dead letters, including those that `deadLetter({ to })` has moved to other queues. */
 export function deadOf({ stats, routed = [], isRoutingCut }: Routing & { stats: { dead: number } }): {
   value: number
   isCut: boolean

@@ -56,7 +56,10 @@ export const sent = (subject: string, name: string): Record<ReplyOf<'send'>, Lab
 
 export type Left = NonNullable<DeadStep['left']>
 
-/** Explains why routed dead letters could not be sent back, with one sentence for each cause. */
+/**
+ * Explains why some dead letters that `deadLetter({ to })` has moved could not be returned to their original queue,
+ * with one sentence for each cause.
+ */
 export function describeLeft(left: Left): string {
   const causes = new Map<string, { count: number; sentence: string }>()
   for (const { why, count, sentence } of left)

@@ -42,7 +42,7 @@ export interface BrokerFixture {
   close?(): unknown
 }
 
-/** How many times a `Probe` polls the adapter during one `spanMs`. */
+/** How many times the test helper `Probe` polls the adapter during one lease period (`spanMs`). */
 const POLLS = 20
 
 /**
@@ -88,13 +88,17 @@ export class Probe {
     return message
   }
 
-  /** Polls for the given number of spans. Resolves to the first message, or to `undefined` if none arrives. */
+  /**
+   * Polls for the given number of lease periods (spans). Resolves to the first message, or to `undefined` if none
+   * arrives.
+   */
   watch(spans: number): Promise<BrokerMessage | undefined> {
     return this.#poll(this.begin(spans))
   }
 
   /**
-   * Starts a countdown of the given number of spans. The returned function returns true until that time has elapsed.
+   * Starts a countdown of the given number of lease periods (spans). The returned function returns true until that time
+   * has elapsed.
    */
   begin(spans: number): () => boolean {
     const endsAt = Date.now() + spans * this.spanMs

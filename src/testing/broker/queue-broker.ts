@@ -24,9 +24,9 @@ export function queueBroker<T>(queue: OpenQueue<T>, { limit, onDeleted }: QueueB
     (await queue.settlements.settle({ ...command, id, token }).catch(asOutage)).state !== 'stale'
 
   /**
-   * Simulates the broker's delivery limit for a message that has had its last delivery: dead-letters it with
-   * `keepsMessage`, and otherwise deletes it. Deleting works by cancelling the message, which the store then removes
-   * when its claim ends.
+   * Simulates the broker's delivery limit for a message that has had its last delivery: the message becomes a dead
+   * letter if `keepsMessage` is set, and is otherwise deleted. Deleting works by cancelling the message, which the
+   * store then removes when its claim ends.
    */
   async function giveUp(receipt: Claim, command: Command): Promise<boolean> {
     const reason = `the broker has delivered the message ${lastDelivery} times`

@@ -17,8 +17,8 @@ export const WORKFLOW_NAME = 'crash-sweep'
 export interface AttemptHost {
   readonly clock: Clock
   /**
-   * Reports that the attempt has reached a point, where the sweep may inject a fault. Rejects if the sweep fails the
-   * step here. Never settles if the worker has crashed.
+   * Reports that a step's attempt has reached a point at which `crashSweep` may inject a fault. Rejects if the injected
+   * fault is a failure of the step. Never settles if the simulated worker has crashed.
    */
   pass(point: string, ways: readonly Way[], attempt: Attempt): Promise<void>
   report(mistake: Mistake): void
@@ -44,11 +44,11 @@ export class Attempt {
   readonly step: string
   /** Whether the user's code has returned or thrown. `undefined` while it is running. */
   end: 'returned' | { readonly error: unknown } | undefined
-  /** True if the sweep injected a fault before the attempt finished, so it may have done only part of its work. */
+  /** True if `crashSweep` injected a fault before the attempt finished, so it may have done only part of its work. */
   isInterrupted = false
   /**
-   * The number of the effect after which the sweep failed the step, to simulate a lost response. That effect did
-   * happen.
+   * If `crashSweep` failed the step right after a side effect, to simulate a lost response: the number of that
+   * `effect()` call. The side effect did happen.
    */
   failedEffect: number | undefined
   #effects = 0
@@ -119,8 +119,8 @@ export class Attempt {
   }
 
   /**
-   * Passes a point. An undo is never failed or cancelled, because no user code can recover from a failed undo, and a
-   * cancel does not affect undos.
+   * Lets `crashSweep` inject a fault at this point of the attempt. No failure and no cancel is injected into an undo,
+   * because no user code can recover from a failed undo, and a cancel does not affect undos.
    */
   #pass(point: string, ways: readonly Way[]): Promise<void> {
     return this.host.pass(`${point} step "${this.step}"`, this.isUndo ? [] : ways, this)

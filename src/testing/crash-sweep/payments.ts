@@ -18,9 +18,9 @@ function paymentsIn(effects: readonly Effect[]): Payment[] {
 }
 
 /**
- * Finds a fallback payment that the workflow made after the sweep had simulated a lost response for an earlier payment.
- * The run's normal later payments also follow that failure, so only a payment that the run without faults does not make
- * counts as a fallback.
+ * Finds a workflow that pays in another way after a payment only seemed to fail, because `crashSweep` simulated a lost
+ * response. A *payment* is a side effect with `undoneBy`. The workflow's normal later payments also follow that
+ * failure, so a payment counts only if the workflow does not make it when no fault is injected.
  */
 export async function findSecondPayment(
   standing: readonly Effect[],
@@ -44,8 +44,8 @@ export async function findSecondPayment(
 }
 
 /**
- * Finds two different payments with the same idempotency key. Call it only for the case without faults, because after a
- * failure another step may legitimately retry with the same key.
+ * Finds two different payments (side effects with `undoneBy`) with the same idempotency key. Call it only for the case
+ * without faults, because after a failure another step may legitimately retry with the same key.
  */
 export function findSharedKey(effects: readonly Effect[]): Mistake | undefined {
   const payments = paymentsIn(effects).filter(

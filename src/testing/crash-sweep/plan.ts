@@ -33,25 +33,26 @@ const UNDISTURBED = 'undisturbed'
 const SEPARATOR = /, then (?=(?:stop|crash) (?:before|after|during) )/
 
 /**
- * Returns the plans that add one more fault to `plan`. `points` are the points that the case of `plan` passed after its
- * last fault.
+ * Returns the plans that add one more fault to `plan`. `points` are the possible positions for that fault: those that
+ * the workflow passed after the last fault of `plan`.
  */
 export function plansAfter(plan: Plan, points: readonly Point[]): Plan[] {
   const adding = (ways: readonly Way[], point: string): Plan[] => ways.map((way) => [...plan, { way, point }])
   const last = plan.at(-1)
   if (!last) return points.flatMap(({ name, ways }) => adding(ways, name))
-  // Add nothing after a failure that follows an effect. The case that fails before the step has already tested the same
-  // undos.
+  // If the last fault fails a step after one of its side effects, add no further fault. Another case fails the same
+  // step before it starts, and has already tested faults in the same undos.
   if (last.way === 'fail' && last.point.startsWith('after effect')) return []
   if (last.way === 'fail') return points.flatMap(({ name }) => adding(waysAfterFailure(name), name))
-  // After a cancel, add only a stop or crash at the same point. The failure cases have already tested the undos, so
-  // only the interrupted step is new.
+  // After an injected cancel, add only a worker shutdown or crash at the same point. The cases with an injected failure
+  // have already tested faults in the undos, so only the interrupted step is new.
   return last.way === 'cancel' ? adding(WORKER_ENDS, last.point) : []
 }
 
 /**
  * Chooses the faults to add after an injected failure. The number of these cases is quadratic in the number of steps,
- * so store calls get only one crash, before the call. That still shows the next worker every stored state.
+ * so a crash is injected only before each store call, and not after it too. The next worker still sees every state that
+ * the store can be in.
  */
 function waysAfterFailure(point: string): readonly Way[] {
   if (point.startsWith('after store call')) return []

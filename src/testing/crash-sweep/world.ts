@@ -24,8 +24,8 @@ export const HORIZON_MS = 20 * 365 * DAY_MS
 /** A case that exceeds this number of timers and store calls is reported as endless. */
 const MAX_EVENTS = 30_000
 /**
- * After each point in a step, only the store calls at this many distinct instants become fault points. Otherwise a long
- * step would add a point for each renewal of its lease.
+ * A fault can be injected at each store call. While a step makes no progress, only the calls at this many distinct
+ * instants are used. Otherwise a long step would add a test case for each renewal of its lease.
  */
 const MAX_QUIET_INSTANTS = 4
 /** The index of the fake's frame in the call stack. The frames of `readCallSite` and `effect` come before it. */
@@ -70,7 +70,7 @@ export class World {
   /** For each run id, the trace of the latest execution of its workflow function. */
   readonly traces = new Map<string, Trace>()
   readonly undos = new Set<string>()
-  /** The fault points that the run has passed since the last injected fault. */
+  /** The points at which a fault could be injected, and that the run has passed since the last injected fault. */
   points: Point[] = []
   /** The planned faults that have not been injected yet. */
   pending: Plan
@@ -132,7 +132,10 @@ export class World {
     return sleep(scopes.getStore()?.attempt?.host.clock ?? clockOf(this.time), ms)
   }
 
-  /** Registers the fault point before a store call. The returned function registers the point after the call. */
+  /**
+   * Records that a fault could be injected before a store call. The returned function does the same for the moment
+   * after the call.
+   */
   onStoreCall(): () => void {
     this.#countEvent()
     const call = `store call ${++this.#storeCalls}`
@@ -142,8 +145,8 @@ export class World {
   }
 
   /**
-   * Registers a fault point in a step, and returns the fault that is injected there, if any. Once the sweep has failed
-   * a step at a point, every later attempt fails at that point too.
+   * Records that a step has reached a point at which a fault could be injected, and returns the fault that is planned
+   * there, if any. Once the sweep has failed a step at a point, every later attempt fails at that point too.
    */
   onStepPoint(point: string, ways: readonly Way[], { step, id }: { step: string; id?: string }): Way | undefined {
     this.#quietInstants.clear()

@@ -15,7 +15,10 @@ import { endingOf, type Listed, messageOf, outcomeOf, parse, type Session } from
 export class Batch {
   readonly keys: Keys
   readonly before: Head
-  /** This plan is only used to collect writes, so it gets placeholders for the holder and the leases. */
+  /**
+   * A `Plan` normally describes a consumer's transaction. Here it only collects writes, so it gets placeholders for the
+   * consumer and its leases.
+   */
   readonly plan = new Plan(new Known(), '', undefined as never, false, 0, 0)
   readonly #counters: Counters
   readonly #messages: Messages
@@ -46,7 +49,10 @@ export class Batch {
     }
   }
 
-  /** Deletes a key of the old format. If it is an old session record, its totals are added to the queue's counters. */
+  /**
+   * Deletes a key of the old format. If it is an old consumer's session record, that consumer's totals are added to the
+   * queue's counters.
+   */
   delete(key: string, value?: Buffer): void {
     this.plan.delete(key)
     if (!value || !key.startsWith(this.keys.holders)) return
@@ -55,15 +61,18 @@ export class Batch {
   }
 
   /**
-   * Restores the list row of a current-format message. An old process had deleted that row, and counted the message as
-   * dropped.
+   * Restores the key that lists a current-format message under its state. A process of the old release had deleted that
+   * key, and counted the message as dropped.
    */
   restore(message: Message, state: 'ready' | 'delayed'): void {
     this.#messages.put(message, state)
     this.#counters.dropped = Math.max(0, this.#counters.dropped - 1)
   }
 
-  /** Stores the page of the outcomes, and returns the head after this batch. */
+  /**
+   * Adds the write for this batch's finished messages, and returns the new value of the queue's *head* (the key with
+   * its counters).
+   */
   finish(): Head {
     const [first, last] = [this.#ended[0]?.ending, this.#ended.at(-1)?.ending]
     if (first && last) {

@@ -128,8 +128,8 @@ export class Conversion {
   }
 
   /**
-   * Freezes the old session records. Resolves to `true` if all of them were already frozen, so the caller repeats it
-   * until then.
+   * Marks each old consumer's session record with an unknown format, so that old processes can no longer ack. Resolves
+   * to `true` if all records were already marked. The caller repeats the call until then.
    */
   async #freeze(): Promise<boolean> {
     let isAll = true
@@ -173,8 +173,8 @@ export class Conversion {
   }
 
   /**
-   * Restores the missing list rows of current-format messages. An old process deletes any row that it cannot parse,
-   * which happens in a queue that both releases have used.
+   * Restores the missing keys that list current-format messages under their state. A process of the old release deletes
+   * any such key that it cannot parse, which happens in a queue that both releases have used.
    */
   async *#restore(): AsyncGenerator<number> {
     const { client, keys } = this

@@ -68,8 +68,8 @@ export function DeadLettersView({ queue, query }: { queue: string; query: Query 
 }
 
 /**
- * Whether to show the card of the queue's own dead letters. If it is empty, its "No dead letters" would be misleading
- * next to routed ones.
+ * Whether to show the card of the queue's own dead letters. An empty card is hidden if the view also shows dead letters
+ * that `deadLetter({ to })` has moved, because its text "No dead letters" would contradict them.
  */
 function showsOwn({ total, routed }: DeadGroups, holders: readonly string[]): boolean {
   return total > 0 || (!routed && holders.length === 0)
@@ -108,8 +108,8 @@ interface AllGroupsProps {
 }
 
 /**
- * The card of the queue's own dead letters. The bulk buttons are inside it, because they do not affect the routed dead
- * letters in other cards.
+ * The card of the queue's own dead letters. The bulk buttons are inside it, because they do not affect the dead letters
+ * that `deadLetter({ to })` has moved, which have their own cards.
  */
 function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
   const { groups, ungrouped, searched, total, routed, diedUntil } = found
@@ -165,7 +165,10 @@ function AllGroups({ queue, found, text, holders, gap }: AllGroupsProps) {
 interface OneGroupProps {
   queue: string
   error: string
-  /** If set, the group consists of dead letters that were routed here from this queue. */
+  /**
+   * If set, the group consists of dead letters that failed in the queue with this name, and that `deadLetter({ to })`
+   * has moved into the displayed queue.
+   */
   origin: string | undefined
   found: DeadGroups
   holders: readonly string[]

@@ -28,8 +28,9 @@ export function DeadQueuesView() {
 }
 
 /**
- * Counts the dead letters to show for a queue. A routed dead letter counts for its original queue. The holding queue
- * counts only those that no original queue in this store accounts for.
+ * Counts the dead letters to show for a queue. A dead letter that `deadLetter({ to })` has moved counts for the queue
+ * in which it failed. It counts for the queue that now holds it only if no original queue in this store accounts for
+ * it.
  */
 function lettersOf(queue: Extract<QueueSummary, { stats: object }>, shownAtHome: number) {
   const own = deadOf(queue)

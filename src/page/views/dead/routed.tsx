@@ -54,8 +54,8 @@ export function RoutedCard({ title, holder, letters, text, others = [] }: Routed
 }
 
 /**
- * Warns that not all routed dead letters in this queue were read, and links to each original queue's view, which shows
- * all of its own.
+ * Warns that only some of the dead letters that `deadLetter({ to })` has moved into this queue were read. Links to the
+ * view of each queue in which they failed, because that view shows all dead letters from that queue.
  */
 export function OtherHomes({ homes }: { homes: readonly string[] }) {
   return (
@@ -75,7 +75,7 @@ export function OtherHomes({ homes }: { homes: readonly string[] }) {
   )
 }
 
-/** Loads and shows the dead letters of `queue` that were routed to the queue `holder`. */
+/** Loads and shows the dead letters of `queue` that `deadLetter({ to })` has moved to the queue `holder`. */
 export function HeldCard({ queue, ...card }: { queue: string } & Omit<RoutedCardProps, 'title' | 'letters'>) {
   const { holder, text } = card
   const answer = useAnswer<DeadGroups>(urlOf(['queues', holder, 'dead-groups'], { text, origin: queue }), 'scan')

@@ -20,9 +20,12 @@ interface FoundProps {
   ofKey?: string | undefined
   /** Finds only messages in the error group with this text. */
   error?: string
-  /** Finds only dead letters that were routed from this queue. */
+  /**
+   * Finds only dead letters that failed in the queue with this name, and that `deadLetter({ to })` has moved into the
+   * searched queue.
+   */
   origin?: string | undefined
-  /** Finds only routed dead letters with this original id. */
+  /** Finds only dead letters that `deadLetter({ to })` has moved here, and that had this id in their original queue. */
   originId?: string
   /** Called after each request, with all results so far. */
   onResult?: (result: SearchResult) => void

@@ -83,8 +83,9 @@ function Gone({ explanation, holder = '' }: MessageDetail) {
 }
 
 /**
- * Shows a cancelled message as a removed dead letter, if this view saw it as one before. The server infers that from
- * the queue's other messages, which fails once the last dead letter is gone.
+ * The store records the removal of a dead letter that `deadLetter({ to })` has moved as a cancel. If this view has
+ * shown the message as such a dead letter before, it is now shown as "removed" instead of "cancelled". The server tries
+ * to infer the same from the queue's other messages, but cannot once the last dead letter is gone.
  */
 function asRemovedLetter(detail: MessageDetail, wasWaitingLetter: boolean): MessageDetail {
   const { explanation } = detail
@@ -119,7 +120,8 @@ interface ActionsProps {
 
 function Actions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
   const { id, state, number, origin } = message
-  // A follow-up gets no "Run now" button, because it waits for another message to finish, not for a time.
+  // A follow-up (a newer version of a running message, enqueued with `ifExists: 'again'`) gets no "Run now" button,
+  // because it waits for another message to finish, not for a time.
   const seen = id.startsWith(FOLLOW_UP) ? undefined : seenOf(message)
   if (number !== undefined)
     return id.startsWith(STEP) ? null : (
@@ -154,8 +156,9 @@ function Actions({ queue, message, takesJson, isHomeGone }: ActionsProps) {
 }
 
 /**
- * Returns the origin to which a routed dead letter can be sent back. A claimed dead letter cannot be sent back, nor can
- * a row that a split set aside.
+ * Returns the original queue and id to which a dead letter that `deadLetter({ to })` has moved can be returned. That is
+ * not possible while a worker has claimed it, nor for the failed rows of a message that an operator such as
+ * `flatMapPayload` has split.
  */
 function wayBackOf({ origin, state }: Message): Message['origin'] {
   return origin?.part === undefined && state !== 'claimed' ? origin : undefined

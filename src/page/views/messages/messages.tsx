@@ -34,7 +34,7 @@ interface QueueMessagesProps {
   queue: string
   stats: QueueStats
   retryCount: RetryCount | undefined
-  /** The number of the queue's dead letters, including those that were routed to other queues. */
+  /** The number of the queue's dead letters, including those that `deadLetter({ to })` has moved to other queues. */
   dead: ReturnType<typeof deadOf>
   hasHistory: boolean
   /** The other queues that hold dead letters of this queue. */

@@ -6,8 +6,8 @@ import { None } from '../../parts/text.tsx'
 import { shareOf } from '../../text/progress.ts'
 
 /**
- * A table cell with the handler's progress, or else the count of finished parts. The text wraps, because the numbers
- * often come last.
+ * A table cell with the handler's progress, or else the number of finished rows of a message that an operator has
+ * split. The text wraps, because the numbers often come last.
  */
 export function Progress({ progress, parts }: Pick<Message, 'progress' | 'parts'>) {
   if (!progress || isPartsProgress(progress.text)) return parts ? <span class="progress soft">{parts}</span> : <None />

@@ -24,8 +24,8 @@ export function isTroubled(entry: Entry): boolean {
 }
 
 /**
- * Whether a finding needs an operator. Two kinds are normal: a run may wait days for a value, and a very busy workflow
- * is always read only in part.
+ * Whether a diagnosed problem needs a person's attention. Two kinds are normal and do not: that a run has waited long
+ * for a value, which may take days, and that a very busy workflow could only be read in part.
  */
 export function needsAttention({ code, severity }: AnyFinding): boolean {
   return code !== 'waiting' && !(code === 'unchecked' && severity === 'note')

@@ -96,8 +96,8 @@ function Row({ entry, queue }: { entry: Entry; queue: QueueSummary | undefined }
 }
 
 /**
- * Returns a row's badge. It falls back on the latest findings, so that a frozen row still shows a new problem, without
- * shifting the layout.
+ * Returns a row's status badge. While the user is about to click, a row keeps its old findings, so that the layout does
+ * not shift. If those show no problem, the badge uses the latest findings, so that a new problem is still visible.
  */
 function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): Label {
   if (error !== undefined || (queue && 'error' in queue)) return ['Unreadable', 'alarm']
@@ -107,8 +107,8 @@ function stateOf({ findings, error }: Entry, queue: QueueSummary | undefined): L
 }
 
 /**
- * The Delayed cell, with a link to the retries. Retries may have no finding once their cause is fixed, but can still
- * wait for hours unless someone runs them.
+ * The Delayed cell, with a link to the retries. Once the cause of the failures is fixed, the diagnosis may no longer
+ * report them. But the messages can still wait for hours, unless someone retries them now.
  */
 function Delayed({ name, stats, retryCount }: Extract<QueueSummary, { stats: object }>) {
   // Cap the retry count, because it is older than the other counters.

@@ -14,8 +14,8 @@ export interface Place {
 const MARGIN = 0.09
 
 /**
- * Assigns a grid position to each step. `feeds[i]` lists the steps directly downstream of step `i`. A link to an
- * earlier step, which a limit that is used twice causes, is ignored.
+ * Assigns a grid position to each step. `feeds[i]` lists the steps directly downstream of step `i`. A link back to an
+ * earlier step is ignored. Such a link appears when a pipeline uses the same limit twice.
  */
 export function placeSteps(feeds: readonly (readonly number[])[]): Place[] {
   const places: Place[] = []

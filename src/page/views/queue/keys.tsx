@@ -84,7 +84,8 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
               title: 'Actions',
               width: 'widest',
               look: 'actions',
-              // Always show both buttons, because Resume also ends a cooldown. Pressing either twice is harmless.
+              // Always show both buttons, because Resume also ends the timed pause that a `RetryAfter` has started.
+              // Pressing either twice is harmless.
               cell: ({ key }) => (
                 <>
                   {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}

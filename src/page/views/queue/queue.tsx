@@ -111,8 +111,8 @@ function Diagnosis({ findings, isDiagnosed }: QueueHistory) {
 }
 
 /**
- * Shows the queue's counters. Forwarded messages are not included in "Done", because the store counts routed dead
- * letters in the same counter.
+ * Shows the queue's counters. Forwarded messages are not included in "Done", because the store also counts a failed
+ * message as forwarded when `deadLetter({ to })` moves it.
  */
 function Counters({ queue, history }: { queue: string; history: QueueHistory }) {
   const { stats, routed } = history

@@ -74,8 +74,9 @@ export function changeIn(decoded: Uint8Array): JsonChange | undefined {
 }
 
 /**
- * Returns the number literals of at least `MIN_LENGTH` characters. It does not track string boundaries, so it may also
- * return digits from inside a string.
+ * Returns the number literals of at least `MIN_LENGTH` characters, except fractions that look like printed doubles
+ * (`isPrintedFraction`). It skips digits that are next to a quote. But it does not track string boundaries, so it may
+ * return digits from the middle of a string.
  */
 function longNumbersIn(bytes: Uint8Array): string[] {
   const numbers: string[] = []

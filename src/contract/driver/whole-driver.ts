@@ -207,8 +207,8 @@ export async function readRetries(
 
 /**
  * Resumes the queue or the key, unless someone has paused it again since the caller read `stats()`. To detect that, the
- * caller passes the count of pauses that it saw, as `pausesTotal`. Without that count, the function always resumes.
- * Resolves to whether it has resumed.
+ * caller passes the count of pauses that it saw, as `pausesTotal`. Without that count, or if the driver lacks
+ * `resumeUnlessPausedAgain`, the function always resumes. Resolves to whether it has resumed.
  */
 export async function endSeenPause(
   driver: WholeDriver,

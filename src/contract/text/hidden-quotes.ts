@@ -64,8 +64,8 @@ export function beginsQuote(text: string): boolean {
 
 /**
  * Returns a deep copy of a string or a response object, in which each string is cut off at the point where it may begin
- * to quote a payload. Fields named `id` and `key` are unchanged. The value must not contain already encoded bytes (an
- * `Encoded` object).
+ * to quote a payload. Fields named `id` and `key` are unchanged, except directly inside `headers` and `undoReasons`.
+ * The value must not contain already encoded bytes (an `Encoded` object).
  */
 export function withoutQuotes<T>(value: T): T {
   return copy(value, false) as T

@@ -2,7 +2,7 @@
  * Makes untrusted text safe to display, by masking passwords and escaping control characters. Names, URLs and error
  * messages come from outside, so they may contain credentials, or escape sequences that control a terminal.
  *
- * Every error message, every warning and all CLI output passes through this file.
+ * The constructor of `MillraceError`, the warnings and the CLI pass their texts through this file.
  */
 
 /** The placeholder that an error shows instead of a value that may contain a password. */
@@ -142,8 +142,8 @@ export function paddingOf(text: string, width: number): string {
 }
 
 /**
- * Quotes a name or an id as a single shell word. The result works in any `sh`, unless the name has control characters,
- * which need the `$'…'` syntax of bash or zsh.
+ * Quotes a name or an id as a single shell word, with any password masked. The result works in any `sh`, unless the
+ * name has control characters, which need the `$'…'` syntax of bash or zsh.
  */
 export function shellWord(name: string): string {
   const word = withoutSecrets(name)

@@ -8,7 +8,8 @@
  *
  * A worker sends offers only while it can run more `run.do` callbacks, because otherwise a whole backlog would begin at
  * once. A full worker makes one exception: whenever it resumes a run that was waiting for its capacity, it also
- * considers one ticket. That way, runs that have begun cannot starve the queued runs of other keys.
+ * considers one ticket. That way, runs that have begun cannot starve the queued runs of other keys. The exception does
+ * not apply if the `afterWaiting` option gives resumed runs precedence over new runs.
  */
 
 import { abortable } from 'abort-controller-x'

@@ -146,7 +146,10 @@ export class Gateway {
     throw new Refusal('FORBIDDEN', `you may not ${action} a batch of ${count} on queue ${describeValue(queue)}`)
   }
 
-  /** Resolves the request's group if `found` is a topic, and waits until the queue is open in the store. */
+  /**
+   * Resolves the request's group if `found` is a topic, and waits until the queue is open in the store. A route with
+   * `opensQueue` opens the queue itself, so this does not wait for it.
+   */
   async #open(
     found: Queue | Topic,
     route: ActionRoute,

@@ -12,7 +12,7 @@
  *   input/taken-body.ts  recovers a body that the application's parser has already read
  *   queues.ts            finds the queue or the group of a request
  *   actions.ts           the table of actions
- *   push.ts              enqueues a payload exactly as the client wrote it
+ *   push.ts              enqueues a payload without changing its numbers
  *   reads.ts             listings and outcomes
  *   claims.ts            hands claimed messages to clients, and settles them by token
  *   batch/               pushes, receives and settles many messages in one request

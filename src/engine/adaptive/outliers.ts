@@ -79,8 +79,8 @@ export class Outliers<Group> {
   }
 
   /**
-   * Whether a group of calls (such as one key's) has most of the successful calls. The concurrency should fit such a
-   * group, so it is never an outlier.
+   * Whether a group of calls (such as one key's) has more than three quarters of the successful calls, including the
+   * latest. The concurrency should fit such a group, so it is never an outlier.
    */
   #doesMostWork(own: Sample): boolean {
     return own === this.#lastToSucceed && own.succeeded > (FACTOR / (FACTOR + 1)) * this.#all.succeeded

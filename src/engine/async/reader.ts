@@ -10,7 +10,10 @@ export const DONE: Result<never> = { done: true, value: undefined }
 /** Reads a flow once, from its start to its end. */
 export interface Reader<T> {
   next(): Promise<Result<T>>
-  /** Stops reading the flow. Resolves once the flow's sources no longer hold any message. */
+  /**
+   * Stops reading the flow. The promise may resolve while the flow's sources still hold messages, as it does for a
+   * reader of RxJS operators. `Scope.closed()` waits until they hold none.
+   */
   return(): Promise<unknown>
   /** Whether the upstream source has the `credit` option, which limits how many unsettled messages it hands out. */
   readonly hasCredit?: boolean | undefined
@@ -24,7 +27,7 @@ export interface Reader<T> {
    * each value. Returns `false` if this reader does not support that.
    */
   takeStandingOrder?(order: StandingOrder): boolean
-  /** Pushes every value to `observer`, without backpressure. Resolves when the flow has ended. */
+  /** Pushes every value to `observer`, without waiting for `next()` calls. Resolves when the flow has ended. */
   each?(observer: (value: T) => void): Promise<void>
 }
 

@@ -13,7 +13,8 @@ import type { Caller } from './callers.ts'
  *
  * When a loop exits, the deliveries that its body has not settled count as failed. A stream reads ahead, so most of its
  * unsettled deliveries were never processed. When a stream ends early, only one delivery fails: the one that was passed
- * to `blame`, or else the oldest. The others are released. If the stream is aborted, all are released.
+ * to `blame`, or else the oldest. The others are released. If the stream is aborted and `blame` was not called, all are
+ * released.
  */
 export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   readonly read: (scope: Scope) => Reader<T>
@@ -80,8 +81,9 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
   }
 
   /**
-   * Fails one unsettled delivery unless the error is an abort, releases the others, and rethrows the error.
-   * `Readable.from` calls this when its stream is destroyed with an error.
+   * Fails one unsettled delivery, releases the others, and rethrows the error. If the error is an abort, only a
+   * delivery that was passed to `blame` can fail. `Readable.from` calls this when its stream is destroyed with an
+   * error.
    */
   async throw(error: unknown): Promise<Result<T>> {
     await this.#releaseInFlight(isAbortError(error) ? undefined : () => error)
@@ -114,7 +116,8 @@ export class FlowIterator<T> implements AsyncIterator<T, undefined> {
     // deliveries. Wait for them. The consumer's shutdown limits how long that takes.
     if (reason === undefined && this.#isDone) await this.scope.closed()
     else if (reason === undefined) await this.#releaseInFlight((id) => new UnsettledError(id))
-    // A reason that is not an object, such as 'SIGTERM', must be the reason of an abort signal, so no message fails.
+    // A reason that is not an object, such as 'SIGTERM', must be the reason of an abort signal, so treat it as an
+    // abort.
     else await this.#releaseInFlight(isAbortError(reason) || typeof reason !== 'object' ? undefined : () => reason)
     return DONE
   }

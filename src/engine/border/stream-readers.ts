@@ -235,7 +235,8 @@ export class StreamReaders {
 
   /**
    * Ends the stream after the code that reads it has stopped without an error. That code may still hold unsettled
-   * deliveries, such as the result of `find`, so it first gets `graceMs` to settle them.
+   * deliveries, such as the result of `find`, so it first gets `graceMs` to settle them. With `whenLeft: 'fail'`
+   * (`blamesLoops`), the stream ends without that wait.
    */
   async #onLeft(): Promise<void> {
     if (this.#state !== 'reading') return

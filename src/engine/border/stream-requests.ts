@@ -16,7 +16,10 @@ export class StreamRequests<T> implements Reader<T> {
     this.source = source
   }
 
-  /** Makes sure that `count` values are requested, in addition to the one that Node is reading. */
+  /**
+   * Makes sure that `count` values, but at most `MAX_UNSETTLED`, are requested in addition to the one that Node is
+   * reading.
+   */
   request(count: number): void {
     while (!this.#isLeft && this.#requests.length < Math.min(count, MAX_UNSETTLED)) {
       const request = this.source.next()

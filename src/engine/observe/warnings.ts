@@ -1,6 +1,7 @@
 /**
  * Builds the warnings of one `Queue` object from the texts in `causes/`, and passes them to `onWarning`. Each kind of
- * warning (a *cause*) is throttled separately to once a minute, so that a frequent warning cannot hide a rare one.
+ * warning (a *cause*) is throttled separately to once a minute, so that a frequent warning cannot hide a rare one. A
+ * cause with `per` has one such throttle for each value of the fields that `per` names, such as for each step.
  */
 
 import type { MillraceWarning, OwnEvent } from '../../contract/monitoring/events.ts'

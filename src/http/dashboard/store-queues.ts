@@ -2,7 +2,8 @@
  * Opens and caches the queues and topics that dashboard requests name, whatever their codecs. Clients choose the names,
  * so `maxQueues` limits the cache.
  *
- * Only `push`, `receive` and `stream` create a missing queue, because a producer or a worker may be the first to start.
+ * This class creates a missing queue only for `push`, `receive` and `stream`, because a producer or a worker may be the
+ * first to start.
  */
 import { json } from '../../contract/codecs/codec.ts'
 import type { Backend, QueueDriver } from '../../contract/driver/driver.ts'

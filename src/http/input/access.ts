@@ -54,8 +54,8 @@ export function guardedUrlOf(href: string, route: { readonly path: string }): st
 }
 
 /**
- * Builds the `Request` that `authorize` sees. It has no body, and an `access_token` query parameter is copied to the
- * `Authorization` header.
+ * Builds the `Request` that `authorize` sees. It has no body. If the client has sent no `Authorization` header, an
+ * `access_token` query parameter is copied to that header.
  */
 export function requestOf({ url: href, method, headers: given }: Pick<Request, 'url' | 'method' | 'headers'>): Request {
   const url = new URL(href)

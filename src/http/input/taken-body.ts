@@ -29,7 +29,7 @@ export function restoreBody({ takenBody, headers }: Transport): Buffer {
 
 /**
  * Returns a function that throws if the application's parser may have rounded a number in a payload. Returns
- * `undefined` if no parser has run.
+ * `undefined` if no parser has run, or if the parser has kept the body as text or bytes.
  *
  * Only a number with more than 15 digits can be rounded, but the original text is gone. If rounding has removed digits,
  * the re-serialised body is shorter than the original body. So a number had at most its remaining digits, plus one for

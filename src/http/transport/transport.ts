@@ -31,7 +31,10 @@ export interface Transport extends Head {
   flush(): void
   /** Writes a few bytes without waiting for confirmation, such as a heartbeat. */
   send(bytes: Buffer): void
-  /** Resolves to `true` once the bytes are sent, or to `false` if no byte has moved for `stallMs`. */
+  /**
+   * Resolves to `true` once the bytes are sent. Resolves to `false` if the write fails, or if no byte has moved for
+   * `stallMs`. On `node:http`, that timeout applies only to writes of more than `SMALL_BYTES`.
+   */
   write(bytes: Buffer, stallMs: number): Promise<boolean>
   end(bytes?: Buffer): void
   /** Aborts the response, so that the client can tell that it is incomplete. */

@@ -4,8 +4,11 @@
  * may be empty, so together they could claim 16.
  *
  * Each source therefore consults its own `LaneShare` before it claims, and all sources together claim only as many
- * messages as there are lanes. There is one exception, so that a busy source cannot starve the others: a source may
- * claim one more message if none of its messages is waiting for a lane.
+ * messages as there are lanes. There are two exceptions:
+ *
+ * - A source may claim one more message if none of its messages is waiting for a lane, so that a busy source cannot
+ *   starve the others.
+ * - A source is not limited if it feeds an RxJS operator that takes several messages at once (see `isWide`).
  */
 import type { HeldClaim } from '../../claim/held-claim.ts'
 import type { Outlet } from '../../source/border.ts'

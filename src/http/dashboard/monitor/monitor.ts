@@ -34,7 +34,10 @@ import type { Totals } from './totals.ts'
 import type { Reading, WatchedQueue } from './watched-queue.ts'
 
 const POLL_MS = 2_000
-/** The minimum pause between the end of one poll and the start of the next, however long a poll takes. */
+/**
+ * The minimum pause between the end of one poll of all queues and the start of the next, however long a poll takes. A
+ * partial poll, such as one that rereads a changed queue, starts without this pause.
+ */
 const MIN_PAUSE_MS = 1_000
 /**
  * The maximum age of the cached message samples of a queue that a user is viewing, because that page shows the progress

@@ -58,7 +58,10 @@ export async function listMessages(context: RouteContext, query: PageQuery): Pro
   })
 }
 
-/** Counts the messages of one key in one state. It reads the messages of all keys, because no store has that count. */
+/**
+ * Counts the messages of one key in one state, by reading them, because no store has that count. Only the history has
+ * an index of keys, so for any other state it reads the messages of all keys.
+ */
 export function countKey(context: RouteContext, { key, state = 'ready', after }: PageQuery): Promise<KeyCount> {
   const listing = [context.name, 'count-key', state, key]
   let next = after === undefined ? undefined : decodeCursor<string>(listing, after)

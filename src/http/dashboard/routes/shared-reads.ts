@@ -3,8 +3,8 @@
  * more than one.
  *
  * A result is cached for ten times as long as its read took, between 1 and 20 s. So a repeated scan keeps the store
- * busy for about a tenth of the time, and a fast view stays nearly live. A cached result is marked as stale once the
- * store's counters have changed.
+ * busy for about a tenth of the time, and a fast view stays nearly live. `follow` marks a cached result as stale if it
+ * is more than 2 s old, and the store's counters have changed.
  */
 import { abortable } from 'abort-controller-x'
 import type { QueueStats } from '../../../contract/driver/driver.ts'

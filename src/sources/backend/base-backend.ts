@@ -209,7 +209,10 @@ export abstract class BaseDriver {
     if (error) throw error
   }
 
-  /** The error with which requests reject after the driver has been closed. `undefined` while the driver is open. */
+  /**
+   * The error with which requests reject after the driver or its backend has been closed. `undefined` while both are
+   * open.
+   */
   protected closedError(): ClosedError | undefined {
     if (!this.backend.isOpen) return this.backend.closedError()
     return this.#isOpen ? undefined : new ClosedError(`queue ${describeValue(this.queue)}`)

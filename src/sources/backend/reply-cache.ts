@@ -37,8 +37,9 @@ export class ReplyCache {
 
   /**
    * Runs a request and returns its reply. If the driver splits a request into several operations, `part` numbers them.
-   * A retry gets the same reply, even while the first call is still running. Rejects with `TokenExpiredError` if the
-   * requester has already confirmed that it received the reply.
+   * A retry gets the same reply, even while the first call is still running. The request only runs again if it has
+   * failed with `BackendUnavailableError`. Rejects with `TokenExpiredError` if the requester has already confirmed that
+   * it received the reply.
    *
    * If `token.after` names an earlier request that must take effect first, `run` receives a `checkOrder` function.
    * `run` must call it just before it changes anything. `checkOrder` throws if the earlier request has not reached the

@@ -131,8 +131,8 @@ export class SortedList<T> {
   }
 
   /**
-   * Returns the index of the chunk in which `item` belongs. It also compacts the first chunk, so that the caller can
-   * run a binary search on the result.
+   * Returns the index of the chunk in which `item` belongs, or the number of chunks if `item` comes after all items. It
+   * also compacts the first chunk, so that the caller can run a binary search on the result.
    */
   #chunkOf(item: T): number {
     this.#compact()

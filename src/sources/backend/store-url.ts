@@ -1,6 +1,6 @@
 /**
- * Parses the URL of a store, and builds the errors for invalid URLs. The backends and the CLI use it. No error shows
- * any part of the URL, because it may contain a password.
+ * Parses the URL of a store, and builds the errors for invalid URLs. The backends and the CLI use it. The URL may
+ * contain a password, so an error shows at most its scheme or the name of a parameter.
  *
  * The built-in `URL` class is unsuitable: it does not accept a list of hosts, its errors include the password, and it
  * misreads a password that contains `/` or `#` as a host and a path.

@@ -2,8 +2,8 @@
  * Limits the memory that *outcomes* use. An outcome is the record of how a message ended, with its result. The outcomes
  * of all in-memory queues together may take about a third of the heap.
  *
- * While `isExceeded` is true, `MemoryQueue` deletes its oldest outcomes before their retention is over. The Lua
- * function `Outcomes.make_room` is the equivalent on Redis.
+ * While `isExceeded` is true, a `MemoryQueue` with the default `maxOutcomes` deletes its oldest outcomes before their
+ * retention is over, down to `FEW_OUTCOMES`. The Lua function `Outcomes.make_room` is the equivalent on Redis.
  */
 import { UNSTORED_RESULT } from '../../contract/reserved/unstored-result.ts'
 import { maxHeapBytes } from '../../contract/runtime/heap.ts'

@@ -27,13 +27,13 @@ import { dataVersionOf, SELECT_NOW, type Transaction } from './transaction.ts'
 const POLL_MS = 20
 
 /**
- * Code in this process can wait for a message to finish. One poll checks at most this many such messages, and later
- * polls check the rest.
+ * Code in this process can wait for a message to finish. One poll checks at most this many such messages of each queue,
+ * and later polls check the rest.
  */
 const MAX_CHECKED = 500
 /**
- * If code is waiting for at most this many messages to finish, they are checked as soon as `fs.watch` reports a commit,
- * and not only at the next poll.
+ * If code is waiting for at most this many messages of a queue to finish, they are checked as soon as `fs.watch`
+ * reports a commit, and not only at the next poll.
  */
 const FEW_WATCHED = 10
 
@@ -143,8 +143,8 @@ export class SqliteHints {
   }
 
   /**
-   * Checks for changes ahead of the next poll, and returns whether another connection has committed. Errors are ignored
-   * here, because the poll reports them.
+   * Checks for changes ahead of the next poll, and returns whether another connection has committed. After an error it
+   * also returns `true`, so that `LogWatch` does not repeat the check. Reporting the error is left to the poll.
    */
   #lookEarly(): boolean {
     try {

@@ -2,9 +2,10 @@
  * Staggers the waiting processes when a message becomes ready, so that they do not all race to claim it. `EtcdHints`
  * uses the result to delay waking this process's consumers.
  *
- * Every process has an etcd watch on the queue, which shows it the claims of all processes. The process whose last
- * claim is the oldest goes first, because it is the most likely to be free. If that process does not take the message,
- * the next process follows a moment later. The order is only an optimisation: a claim out of order is still valid.
+ * Every waiting process has an etcd watch on the queue, which shows it the claims of all processes. The process whose
+ * last claim is the oldest goes first, because it is the most likely to be free. If that process does not take the
+ * message, the next process follows a moment later. The order is only an optimisation: a claim out of order is still
+ * valid.
  */
 import type { Clock } from '../../contract/runtime/clock.ts'
 

@@ -4,8 +4,8 @@
  *
  * The watch also keeps the queue's `Store` up to date. It reports three kinds of event:
  *
- * - The queue's *head* key, which every transaction rewrites, has changed. The consumers are woken, and the cache is
- *   updated.
+ * - The queue's *head* key, which every change to the queue rewrites, has changed. The cache is updated, and the
+ *   consumers are woken if the change concerns them.
  * - A key that marks a live lease was deleted. So a process's lease has expired, and its messages must return to the
  *   queue.
  * - The list of processes that wait to write has changed. So it may now be this process's turn.

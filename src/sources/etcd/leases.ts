@@ -14,7 +14,10 @@ import { type Clock, every, type Timer } from '../../contract/runtime/clock.ts'
 import { sharedTimeOf } from '../backend/store-clock.ts'
 import type { EtcdClient } from './client/client.ts'
 
-/** A lease that no claim has used for this time is revoked. */
+/**
+ * A continuously renewed lease is revoked once no claim has used it for this time, or for twice the lease's length if
+ * that is longer.
+ */
 const IDLE_MS = 60_000
 const MIN_MS = 2_000
 /**

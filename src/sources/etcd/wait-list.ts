@@ -2,7 +2,7 @@
  * A list in etcd through which competing processes take turns to write to one queue. `Store` waits for its turn before
  * each transaction.
  *
- * Every transaction checks and rewrites the same etcd key, the queue's *head*. So if several processes write at once,
+ * Every change to a queue checks and rewrites the same etcd key, its *head*. So if several processes write at once,
  * one commits and the others get a conflict. The wait list prevents repeated conflicts:
  *
  *   after a conflict  the process joins the list, if it has an etcd watch on the queue

@@ -69,7 +69,8 @@ export class Cluster {
 
   /**
    * Sends a call, and fails over from server to server until one responds. Each server is tried once. If there is only
-   * one server, it is tried twice, because its connection may have been dropped while idle.
+   * one server, it is tried twice, because its connection may have been dropped while idle. With `terms.isOnce`, there
+   * is only one try.
    *
    * Rejects with `BackendError` after a permanent error, and with `BackendUnavailableError` otherwise.
    */

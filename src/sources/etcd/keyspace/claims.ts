@@ -115,8 +115,8 @@ export class Claims {
   }
 
   /**
-   * Whether the planned transaction shrinks some process's full list of claims below `FULL_RECORD_BYTES`, so that this
-   * process can claim again.
+   * Whether the planned transaction shrinks some process's full list of claims below `FULL_RECORD_BYTES`, so that the
+   * owner of that list can claim again.
    */
   get makesRoom(): boolean {
     const records = [...this.#changed.values()]
@@ -270,8 +270,9 @@ export class Claims {
   }
 
   /**
-   * Whether a claim is still valid. For its own claims, this process compares the expiry with its clock. For another
-   * process's claim, it checks that the lease's *marker* still exists: a key that etcd deletes when the lease expires.
+   * Whether a claim is still valid. For its own claims, this process compares the expiry with its clock, and checks
+   * that the lease is alive. For another process's claim, it only checks that the lease's *marker* still exists: a key
+   * that etcd deletes when the lease expires.
    */
   #isLive(holder: string, { dueAt, lease, extender }: ClaimRow): boolean {
     if (holder !== this.plan.holder) return this.#markedLeases().has(lease)

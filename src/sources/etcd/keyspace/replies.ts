@@ -39,7 +39,10 @@ export class Replies {
     this.plan.delete(this.#rowOf(reply))
   }
 
-  /** Deletes the replies that are past their timeout, for example because their requester was killed. */
+  /**
+   * Deletes up to `FORGOTTEN_AT_ONCE` replies that are past their timeout, for example because their requester was
+   * killed.
+   */
   forget(queue: QueueStore): void {
     if (this.#forgetAt > queue.now) return
     const start = this.keys.rows('replies')

@@ -2,8 +2,9 @@
  * Migrates a PostgreSQL schema while other processes are using it. `prepare()` in `format.ts` calls it.
  *
  * A migration blocks all queues, so it gives up after a few seconds. After a failure, all processes wait before they
- * try again, and the wait doubles with each failure. The time of the next try is stored with `COMMENT ON TABLE format`,
- * because an old schema has no column for it.
+ * try again, and the wait doubles with each failure, up to a day. One earlier try is allowed once the transactions that
+ * blocked the migration have ended. The time of the next try is stored with `COMMENT ON TABLE format`, because an old
+ * schema has no column for it.
  */
 import { BackendUnavailableError } from '../../../contract/errors/errors.ts'
 import { NOW } from '../sql/fragments.ts'

@@ -28,8 +28,8 @@ export class TimeLimit {
   }
 
   /**
-   * Doubles the timeout. `exceededMs` is the timeout that was in force when the failed work started. So if several
-   * concurrent statements fail for the same reason, the timeout doubles only once.
+   * Doubles the timeout, up to `maxMs`. `exceededMs` is the timeout that was in force when the failed work started. So
+   * if several concurrent statements fail for the same reason, the timeout doubles only once.
    */
   raiseAbove(exceededMs: number): void {
     this.#raisedMs = Math.min(Math.max(2 * exceededMs, this.ms), this.maxMs)

@@ -3,13 +3,14 @@
  * its messages to the table `inbox`, and a later call moves them into the queue.
  *
  * A post reads the queue's state without the queue's lock, so another call could change that state at the same time. To
- * prevent this, each post holds a second lock in shared mode until it commits. Three kinds of call take that lock
+ * prevent this, each post holds a second lock in shared mode until it commits. Four kinds of call take that lock
  * exclusively, and so wait for all running posts:
  *
  * - A call that changes the settings, or deletes the queue. A new limit must not reject a post that was already
  *   accepted.
  * - A call that ends a backlog. During a backlog, posts notify no worker, so this call must notify for them.
  * - A call that checks whether a write with a lost reply took effect. That write may be a post that is still running.
+ * - A call that locks the queue before reading it (`lock_and_load`), unless it sets `admits_posts`.
  */
 import { NOW } from './fragments.ts'
 import { MAX_TAKEN_MESSAGES } from './inbox.ts'

@@ -196,7 +196,7 @@ const NOTIFY_OF_DELAY = `
 /**
  * A message key can be blocked until a known time, for example by a per-key rate. This SQL notifies all processes if
  * that time is earlier than the one that they have a timer for, or if they have no timer because no message was blocked
- * before.
+ * before. It sends nothing while messages are claimable and no process is idle (`IS_BACKLOG`).
  *
  * It notifies all processes, and not only those in the list of waiters, because a process that last claimed from a
  * snapshot is not in that list.

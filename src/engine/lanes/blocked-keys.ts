@@ -79,8 +79,8 @@ export class BlockedKeys {
 
   /**
    * Call it when a message arrives at the operator. If it has another key, and has waited too long, calls `onBlocked`.
-   * The waiting time is a lower bound. It never compares a store timestamp with the local time, because the two clocks
-   * may differ.
+   * Only the first delivery of a whole message from the dominant key's queue counts. The waiting time is a lower bound.
+   * It never compares a store timestamp with the local time, because the two clocks may differ.
    */
   onArrival({ claim, queue, parent }: HeldClaim): void {
     if (claim.key === this.key || claim.deliveryCount > 1 || parent || queue !== this.first.queue) return

@@ -18,7 +18,8 @@ import type { Prefetch } from './prefetch.ts'
 /**
  * Whether an upstream `batch` may fill its next batch while all concurrency slots are busy, judging by one message of a
  * batch. That is useful if the messages come from a stage (such as a concurrent `mapPayload`) or a `rateLimit`, which
- * would otherwise stand idle. It is not allowed under `autoAck`, where a crash would lose the waiting messages.
+ * would otherwise stand idle. Under `autoAck`, a `rateLimit` alone is not enough, because a crash would lose the
+ * waiting messages.
  */
 export function letsBatchesFill({ held, passage }: DeliveryHandle<unknown>): boolean {
   return held.stagesPassed > 0 || (passage.charges !== undefined && !held.options.autoAck)

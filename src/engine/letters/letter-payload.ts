@@ -28,7 +28,10 @@ export interface LetterPayload {
   readonly mark?: string | undefined
 }
 
-/** Returns the payload as the handler received it, which is the output of the queue's schema. */
+/**
+ * Returns the payload as the handler received it, which is the output of the queue's schema. Returns the schema's input
+ * instead if the target queue's schema would convert that output a second time (see `needsInput`).
+ */
 export async function outputOf(held: HeldClaim, to: ForwardTarget<never>): Promise<LetterPayload> {
   const { schema } = held.queue.options
   if (!schema) return inputOf(held, to)

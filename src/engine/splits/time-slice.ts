@@ -3,8 +3,9 @@
  * been splitting for a while gives up its concurrency slot, if all slots are busy and other messages wait in the store.
  * How it does so depends on what the user's function has returned:
  *
- * - An iterator that has just yielded a checkpoint (a position from which it can resume) is closed. The rows that it
- *   has emitted finish, and the message is released without losing an attempt.
+ * - An iterator that has just yielded a checkpoint (a position from which it can resume) is closed, if
+ *   `mayReleaseEarly` allows that. The rows that it has emitted finish, and the message is released without losing an
+ *   attempt.
  * - An array holds no file or connection, so the message lends its slot to another key, and continues.
  * - Any other iterator keeps the slot, because the next delivery would have to read the finished rows again.
  *

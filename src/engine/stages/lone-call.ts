@@ -123,8 +123,8 @@ class LoneCall<T, R, A> extends Calls<DeliveryHandle<R>> {
     try {
       const answer = isolate(() => step.compute(delivery, this.index))
       if (!isThenable(answer)) return this.#onAnswer(answer)
-      // Report only async calls to the features that measure calls. A synchronous function calls no service, so it says
-      // nothing about a service's health.
+      // Tell the operator's call observers only about async calls. A synchronous function calls no service, so there is
+      // nothing to measure.
       this.watch.observe(members)
       const call = new CallWithoutLane(held)
       const applied = Promise.resolve(answer).then((value) => {

@@ -54,7 +54,7 @@ function mayBeUnfinished({ abortReason, isSignalRead, settled, held }: DeliveryH
  *
  * By default it may pass one `yield` after the abort. So `yield await charge()` is acked just like
  * `return await charge()`, while an endless loop is stopped. A generator that has read its abort signal may have
- * stopped early, so it does not count as complete.
+ * stopped early, so it does not count as complete. Neither does a generator whose message was cancelled.
  */
 export function mayGeneratorGoOn(deliveries: Deliveries, { afterAbort }: AfterAbortOption, yields: number): boolean {
   if (!deliveries.some(({ held }) => held.isHeld) || areVoid(deliveries)) return false

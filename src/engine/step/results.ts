@@ -65,7 +65,8 @@ export interface StreamTaker<R> {
 
 /**
  * Emits every value of the stream that a handler has returned. Resolves with `true` at the stream's end, and rejects
- * with its error. If the signal aborts first, closes the stream and resolves with `false`.
+ * with its error. If the signal aborts first, closes the stream and resolves with `false`. A generator continues after
+ * the abort for as long as `mayGoOn` allows that.
  */
 export function takeValues<R>(stream: Stream<R>, taker: StreamTaker<R>): Promise<boolean> {
   if (isObservable(stream)) return observe(stream as Observable<R>, taker)

@@ -113,7 +113,10 @@ export class TimeLimit {
     return delivery.with(delivery.payload, { run })
   }
 
-  /** Settles as `run` does. Rejects with a `HandlerTimeoutError` if `run` fails after the time was up, or does not end. */
+  /**
+   * Settles as `run` does. If `run` fails after the timeout, rejects with the error that `failureOf` returns, usually a
+   * `HandlerTimeoutError`. Also rejects with a `HandlerTimeoutError` if `run` outlasts the grace period.
+   */
   bound<R>(run: R | PromiseLike<R>): Promise<R> {
     return new Promise((resolve, reject) => {
       Promise.resolve(run).then(resolve, (cause) => reject(this.failureOf(cause)))

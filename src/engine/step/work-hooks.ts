@@ -22,7 +22,7 @@ export function hasWorkHooks(deliveries: Deliveries): boolean {
 /**
  * Runs the `work` middleware of the deliveries' queues around `handler`. A middleware may skip its queue's messages by
  * not calling `next()`, so `handler` gets only the remaining deliveries, if any. Settles with what the outermost
- * middleware returns or throws.
+ * middleware returns or throws. If a middleware calls `next()` and returns `undefined`, the result of `next()` is used.
  */
 export function passWork(deliveries: Deliveries, handler: (left: Deliveries) => Promise<unknown>): Promise<unknown> {
   const queues = [...new Set(deliveries.map(({ held }) => held.queue))].filter(({ hooks }) => hooks.work)

@@ -156,9 +156,9 @@ export class BatchSearch {
   }
 
   /**
-   * Handles a batch's error that looks like an outage. If its messages need different services, the function is called
-   * separately for each service. If they all need one service, and it is certainly down, no message is at fault, and
-   * all of them wait.
+   * Handles a batch's error that looks like an outage. If the error names messages, those fail, and the call is
+   * repeated with the others. Otherwise, if the messages need different services, the function is called separately for
+   * each service. If they all need one service, and it is certainly down, no message is at fault, and all of them wait.
    */
   async #onOutage(
     { unsettled, error, number }: FailedCall,

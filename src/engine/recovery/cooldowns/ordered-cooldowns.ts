@@ -58,7 +58,9 @@ export class OrderedCooldowns extends StepCooldowns {
   /**
    * Whether a call that got a `RetryAfter` waits out the whole pause in its concurrency slot. It does if releasing a
    * message of this key has already thrown away later results, because the next release probably would too. The same
-   * must be true of every key that the consumer has claimed, so that the wait blocks no healthy key.
+   * must be true of every key that the consumer has claimed, so that the wait blocks no healthy key. For that reason
+   * too, such a wait does not begin if the operator serves several queues, or if one key is paused for longer than
+   * `MAX_SHORT_WAIT_MS`.
    */
   override staysForGood({ root }: AnyDelivery, queueMs: number): boolean {
     const { followers, groups } = root.workload.cooldowns

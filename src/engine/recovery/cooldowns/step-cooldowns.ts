@@ -54,9 +54,9 @@ export class StepCooldowns {
   }
 
   /**
-   * Call it after a `RetryAfter`. If the messages should wait in their concurrency slot, pauses their key in this
-   * operator, and returns the reason and the duration. The caller then awaits `waitFor`, and repeats the call. Returns
-   * `undefined` if the messages should be released.
+   * Call it after a `RetryAfter`. If the messages should wait in their concurrency slot, returns the reason and the
+   * duration. It then also pauses their key in this operator, unless only a `rateLimit` pauses (`isForLimitOnly`). The
+   * caller then awaits `waitFor`, and repeats the call. Returns `undefined` if the messages should be released.
    */
   tryStay(deliveries: Deliveries, refusal: RefusedCall, mayRepeat: () => boolean): Stay | undefined {
     const stay = reasonToStay(deliveries, refusal, this)

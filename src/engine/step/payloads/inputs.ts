@@ -54,7 +54,10 @@ export class Inputs {
     this.step = step
   }
 
-  /** Takes snapshots of the messages' payloads. Call it before each call of the user's function. */
+  /**
+   * Takes a snapshot of each message's payload before its first call, unless the payload exceeds `#maxSizeOf`. Call it
+   * before each call of the user's function.
+   */
   record(members: Deliveries): void {
     for (const member of members) {
       const { held, payload } = member
@@ -178,9 +181,9 @@ export class Inputs {
  * Whether the payload may contain a long-lived object, such as a session or a cache that an upstream operator has
  * added. Such an object must not be copied, because the call's writes to the copy would be lost.
  *
- * If so, the message is released once. Long-lived objects are then recognised because they reappear in the next
- * delivery. A message that is split into rows needs that release only for its first row, because from the second row on
- * it is known which objects the rows share.
+ * If so, and the call has changed an inner object, the message is released once. Long-lived objects are then recognised
+ * because they reappear in the next delivery. A message that is split into rows needs that release only for its first
+ * row, because from the second row on it is known which objects the rows share.
  */
 function mayHoldSharedObjects(member: AnyDelivery, repeat: Repeat): boolean {
   const { held, payload } = member
@@ -201,8 +204,9 @@ function isInBroadcast(held: HeldClaim): boolean {
  * Whether a message whose payload a failed call has changed may be released, instead of having its call repeated. The
  * same may happen in every delivery, so the release must not lose finished rows of a split message.
  *
- * Without `outlastOutages` it is never released. Such programs rely on the repeated call, and the change is often
- * harmless, like the id that an ORM gives to an entity.
+ * Without `outlastOutages` the result is `false`. Such programs rely on the repeated call, and the change is often
+ * harmless, like the id that an ORM gives to an entity. The single release that `mayHoldSharedObjects` asks for does
+ * not depend on this function.
  */
 function mayRelease(member: AnyDelivery): boolean {
   return member.policies.outages !== undefined && (!wouldRepeatParts(member.held) || cursorKeepsParts(member))

@@ -135,8 +135,9 @@ export class Original {
   }
 
   /**
-   * Builds a copy of the payload as it was recorded. Only changed objects, and the objects that refer to them, are
-   * replaced. So if only the price of `{ price, user }` has changed, the copy has the same `user` object.
+   * Builds a copy of the payload as it was recorded. Without `isInUse`, only changed objects, and the objects that
+   * refer to them, are replaced. So if only the price of `{ price, user }` has changed, the copy has the same `user`
+   * object.
    */
   copy({ whole, withInstances, isInUse = false }: CopyOptions): Copy {
     const owned = [...this.#owned()]

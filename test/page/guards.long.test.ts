@@ -103,7 +103,7 @@ describe('access', () => {
       await tab.go(view)
       await tab.sees(text)
       const buttons = await tab.get('main').getByRole('button').allInnerTexts()
-      expect(buttons.filter((name) => !/^(Find|Search|Filter|Refresh)$/.test(name))).toEqual([])
+      expect(buttons.filter((name) => !/^(Find|Find by key|Search|Filter|Refresh)$/.test(name))).toEqual([])
     }
     await tab.go('queues/orders?search=card')
     await tab.sees('and found none')

@@ -38,7 +38,7 @@ export class FullServer {
 
   /**
    * Asks all queues to free memory, or waits for the attempt that is already running. Resolves to whether the rejected
-   * enqueue should be retried. Never rejects.
+   * enqueue should be retried. Resolves to `false` immediately if a recent attempt has freed nothing. Never rejects.
    */
   async makeRoom(refused: string): Promise<boolean> {
     const { clock } = this.store

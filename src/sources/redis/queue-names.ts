@@ -23,7 +23,7 @@ import {
   SUFFIXES,
 } from './keys.ts'
 
-/** The `COUNT` of one `SCAN`, and the most names in one command. Limits how long a command blocks the server. */
+/** The `COUNT` of one `SCAN`, and the most names in one `ZADD`. Limits how long such a command blocks the server. */
 const AT_ONCE = 1_000
 /** A server whose keys need more `SCAN` pages than this counts as large, so its queue names are cached. */
 const MAX_SMALL_PAGES = 10

@@ -3,8 +3,8 @@
  * Redis keys without the tag. This release uses tagged keys, so it would not see those messages.
  *
  * This subclass of the backend throws when such a queue is opened, so that its messages are not left behind unnoticed.
- * It cannot simply use the untagged keys, because they may belong to another application: keeping applications apart is
- * the purpose of the tag.
+ * If the queue also exists under the tagged keys, it only warns. It cannot simply use the untagged keys, because they
+ * may belong to another application: keeping applications apart is the purpose of the tag.
  *
  * `redisBackend()` uses the subclass if the tag comes only from the URL, and the target is not a cluster.
  */

@@ -4,8 +4,8 @@
  */
 
 /**
- * The maximum number of messages that one operation handles, and of items that the Lua script passes to one Redis
- * command.
+ * The maximum number of messages that one claim, purge or sweep handles. The Lua script also splits longer lists, such
+ * as a large batch of new messages, into Redis commands of this many items.
  */
 export const MAX_PER_OPERATION = 1_000
 

@@ -6,7 +6,8 @@
  */
 
 /**
- * These policies evict only keys with an expiry. A queue that holds messages has no such keys, unless it is ephemeral.
+ * These policies evict only Redis keys with an expiry. The keys that hold a queue's messages have no expiry, unless the
+ * queue is ephemeral.
  */
 const VOLATILE = /^volatile-(lru|lfu|lrm|random|ttl)$/
 const ALL_KEYS = /^allkeys-(lru|lfu|lrm|random)$/

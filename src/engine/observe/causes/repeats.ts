@@ -1,6 +1,7 @@
 /**
- * The texts of the warnings about finished work that must run again, because its message went back to the queue without
- * counting an attempt. `claim/repeats.ts` detects these cases.
+ * The texts of the warnings about finished work that must run again. For example, a handler's `RetryAfter` returns its
+ * message to the queue, so an earlier operator has to process that message a second time. Such a return counts no
+ * attempt, so `maxDeliveries` does not limit the repeats. `claim/repeats.ts` detects these cases.
  */
 import { describeName } from '../../../contract/text/safe-text.ts'
 import type { Causes, OfMessage } from './cause.ts'

@@ -1,14 +1,20 @@
 /**
  * The extra `RetryAfter` rules for an operator that keeps its results in order, such as `mapPayload` with `ordered`.
- * Say message 1 gets a `RetryAfter`, while 2 and 3 succeed. Releasing 1 *wastes* the results of 2 and 3, because they
- * must be released too (`followers.ts`). Keeping 1 in its lane (concurrency slot) instead blocks all other keys.
+ * Each message has a key, such as a tenant's id, and a `RetryAfter` pauses only that key.
  *
- * By default the message is released, as in any operator. These four rules are added to those of `rules.ts`:
+ * Say messages 1, 2 and 3 have the same key, and 1 gets a `RetryAfter` while 2 and 3 succeed. Both choices have a cost:
  *
- *   staysForGood          if releases have wasted this key's results before, wait in the lane, unless that blocks a healthy key
- *   staysForLaterCall     the release is postponed while a later call of the key is running
- *   leavesWithFollowers   the release happens when those later calls have ended
- *   mustSpareQuota        if releases have wasted this key's results before, run fewer of its calls at once
+ * - If 1 is released to its queue, 2 and 3 must be released too, to keep their order (`followers.ts`). Their results
+ *   are wasted.
+ * - If 1 waits in its concurrency slot, the results of all later messages wait behind it, also those of other keys.
+ *
+ * By default the message is released, as in any operator. This class adds four rules to those of `rules.ts`:
+ *
+ *   staysForLaterCall     postpones the release while a later call of the same key is running
+ *   leavesWithFollowers   releases the message when those later calls have ended
+ *   staysForGood          keeps the message in its slot for the whole pause, if releases have wasted results of its
+ *                         key before, and the same is true of every other key that would have to wait
+ *   mustSpareQuota        runs fewer calls of a key at once, if releases have wasted its results before
  */
 
 import type { HeldClaim } from '../../claim/held-claim.ts'

@@ -2,10 +2,14 @@
  * Chooses the severity with which the diagnosis reports failed work that is waiting for retries. The same rule serves
  * the messages of a queue, and the `run.do` and `run.step` calls of a workflow.
  *
- * The severity is `warning` if most recent calls have failed, or if the messages or steps that fail repeatedly
- * outnumber the successes per minute. It is `note` if fewer of them fail repeatedly, or if an error looks like a
- * programming bug and no recent call has succeeded. Otherwise, work that has failed only once or twice is not reported.
- * Decision 0082 gives the reasons.
+ * The severity is `warning` in two cases:
+ *
+ * - Most recent calls have failed. That needs at least `FEW` failures, or `MANY` if some calls succeed.
+ * - At least `MANY` messages or steps fail repeatedly, and they outnumber the successes per minute.
+ *
+ * Otherwise it is `note` if any message or step fails repeatedly, if most recent calls (at least `FEW`) have failed, or
+ * if an error looks like a programming bug and no recent call has succeeded. Other failures are not reported. Decision
+ * 0082 gives the reasons.
  */
 import type { Severity } from '../contract/monitoring/finding.ts'
 import type { LatestWork } from '../contract/monitoring/report.ts'

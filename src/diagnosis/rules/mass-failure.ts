@@ -35,7 +35,7 @@ export function isOfFewWorkers({ pipelines }: Facts): boolean {
 
 /**
  * Returns two sentences about the queue's dead letters: `dead` to append to a finding, and `requeue` to append to its
- * advice.
+ * advice. Both are `''` if there are no dead letters.
  */
 export function describeDead({ dead }: QueueStats): Record<'dead' | 'requeue', string> {
   if (dead === 0) return { dead: '', requeue: '' }

@@ -13,8 +13,8 @@ import { size } from '../words.ts'
 const WARNING_SHARE = 0.2
 const ALARM_SHARE = 0.05
 /**
- * Free space is judged as a share of the store's capacity, but a small store does not need a fifth of a large disk. For
- * a small store, free space is therefore judged against this size instead.
+ * Free space is judged as a share of the store's used plus free bytes, because a small store does not need a fifth of a
+ * large disk. That total is raised to at least this size, and then capped at `maxBytes`.
  */
 const AMPLE_BYTES = 5e9
 const MAX_NAMED = 3

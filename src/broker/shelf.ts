@@ -8,7 +8,7 @@
  * A due message also waits while its key is paused by a `RetryAfter`, and keeps its position meanwhile.
  *
  * The shelf extends the leases of its messages. It stops holding a message at a shutdown, when its lease is lost, and
- * when it has been due for minutes without being taken.
+ * when it has been due for minutes without being taken, if `mayGoBack` allows that.
  */
 import type { Clock, Timer } from '../contract/runtime/clock.ts'
 import { type Arrival, releaseInOrder } from './arrival.ts'

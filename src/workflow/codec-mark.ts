@@ -1,6 +1,6 @@
 /**
- * Stores the name of a workflow's codec in the settings of its queue, and checks that name whenever a run is started. A
- * codec may encrypt, so without the check a process that lacks the codec could store a run's input as plain text.
+ * Stores the name of a workflow's codec in the settings of its queue. If a name is stored, a process that has no codec
+ * cannot start a run. A codec may encrypt, so without the check that process could store a run's input as plain text.
  *
  * The name is stored in the setting `valueCodec`. The queue's usual `codec` setting cannot be used, because the queue's
  * messages are always JSON, and only the user's values inside them use the codec.

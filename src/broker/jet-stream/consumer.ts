@@ -48,7 +48,8 @@ export class Consumer {
 
   /**
    * Fetches the consumer's information from the server. Rejects with a Millrace error, which fails the source, if the
-   * consumer is missing or is not a pull consumer with explicit acks.
+   * consumer is missing or is not a pull consumer with explicit acks. A consumer that was found earlier must be missing
+   * for `MISSING_MS` first. Until then, the error counts as an outage.
    */
   async read(): Promise<ConsumerInfo> {
     const subject = this.subjectOf('INFO')

@@ -46,9 +46,9 @@ export class Pullers {
   }
 
   /**
-   * While all consumers are shutting down, returns a promise that resolves when their pending requests have ended.
-   * Await it before a release. A pending request would receive the released message again, which costs the message its
-   * position and a delivery.
+   * While all consumers are shutting down, returns a promise that resolves when their pending requests have ended, or
+   * after `LAST_REQUESTS_MS`. Await it before a release. A pending request would receive the released message again,
+   * which costs the message its position and a delivery.
    */
   afterLastRequests(): Promise<void> | undefined {
     if (this.#stops.size === 0 || this.#running.size > 0) return undefined

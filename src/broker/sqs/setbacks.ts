@@ -4,8 +4,8 @@
  * its FIFO group that were received with it must be released too. SQS counts a delivery for each of them, so they would
  * use up their deliveries without ever running.
  *
- * A request cannot exclude one FIFO group, so batching can only be turned off for the whole queue, which needs ten
- * times as many requests. Batching therefore resumes after the next ack, unless a redelivered message is about to
+ * A request cannot exclude one FIFO group, so batching can only be turned off for the whole queue, which needs up to
+ * ten times as many requests. Batching therefore resumes after the next ack, unless a redelivered message is about to
  * return.
  */
 import { REAL_CLOCK as clock } from '../../contract/runtime/clock.ts'

@@ -15,9 +15,9 @@ import { withPendingValue } from './pending-values.ts'
 import type { StepTrouble } from './step-troubles.ts'
 
 /**
- * Returns the `run.do` steps of a run that are waiting out an outage or waiting for a retry, without reading the run's
- * history. In each result, `queue` is the workflow's own queue. The `error` of a retry is empty, because only the
- * history has it.
+ * Returns the first `run.do` step of a run that is waiting out an outage, and each `run.do` step that is being retried.
+ * It does not read the run's history, and returns nothing for a run that has ended or is blocked. In each result,
+ * `queue` is the workflow's own queue. The `error` of a retry is empty, because only the history has it.
  */
 export function troublesOfClosures({ name: queue }: Records, { record }: ListedRun): StepTrouble[] {
   if (record.end || record.error !== undefined) return []

@@ -35,8 +35,8 @@ export function idVerb(program: Command, name: string, description: string): Com
 }
 
 /**
- * Reorders the words as `SUBCOMMAND OPTIONS -- URL OPERANDS`. An unknown word that starts with a dash becomes an
- * operand if a required operand would otherwise be missing.
+ * Reorders the words as `SUBCOMMAND OPTIONS -- URL OPERANDS`. Unknown words that start with a dash become operands if
+ * exactly that many required operands would otherwise be missing.
  */
 export function sorted(command: Command, given: readonly string[]): string[] {
   if (command.commands.length > 0) {
@@ -100,8 +100,9 @@ export function refuseEmpty(verb: Command): void {
 }
 
 /**
- * Warns if an option is given twice, as in `--key a --key b`, where commander keeps only `b`. It is not an error,
- * because a script may override the flags of an alias that way. `words` must come from `sorted`.
+ * Warns if an option that takes one value is given different values, as in `--key a --key b`, where commander keeps
+ * only `b`. It is not an error, because a script may override the flags of an alias that way. `words` must come from
+ * `sorted`.
  */
 export function warnOfRepeats(verb: Command, words: readonly string[]): void {
   const options = words.slice(0, words.indexOf('--'))

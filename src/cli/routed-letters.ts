@@ -46,7 +46,10 @@ export async function describeStaying(opened: OpenedQueue, options: Options): Pr
   )
 }
 
-/** Returns a warning for a deletion prompt, if the messages in these states include dead letters of other queues. */
+/**
+ * Returns a warning for a deletion prompt, if the first messages in any of these states include dead letters of other
+ * queues.
+ */
 export async function warnOfLetters(queue: Queue, states: readonly LetterState[]): Promise<string> {
   return (await beginsWithLetters(queue, states)) ? ', among them dead letters of other queues' : ''
 }

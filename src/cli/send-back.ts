@@ -121,7 +121,7 @@ export async function sendAll(
 
 /**
  * Returns a note if the original queue also has matching dead letters of its own, because `--from` does not requeue
- * those.
+ * those. With `--json`, there is no note.
  */
 async function describeOwn(home: Queue, { url, json, ...choice }: SendBackOptions): Promise<string> {
   if (json) return ''

@@ -140,7 +140,10 @@ async function compareQueue(from: Side, to: Side, before: ExportedQueue, onPage:
   checkSettings(from, source, before)
 }
 
-/** Gives a queue of the target its final settings and pauses. After this, workers can claim from it. */
+/**
+ * Gives a queue of the target its final settings and pauses. After this, workers can claim from it, unless it is paused
+ * in the source too.
+ */
 async function finishQueue(to: Side, source: ExportedQueue): Promise<void> {
   await copySettings(to, source)
   checkSettings(to, source, await to.read())

@@ -47,8 +47,8 @@ export class Side {
   }
 
   /**
-   * Calls the driver, and retries while the store is unavailable. That is safe, because every call of a copy is
-   * idempotent.
+   * Calls the driver. If the store is unavailable, it retries after each delay in `RETRY_MS`, and then rejects.
+   * Retrying is safe, because every call of a copy is idempotent.
    */
   async call<T>(verb: (driver: WholeDriver) => Promise<T>): Promise<T> {
     for (const pauseMs of RETRY_MS) {

@@ -10,8 +10,8 @@ import { endRetries, seenOf } from '../queue/retries.ts'
 
 const AT_ONCE = 50
 /**
- * How many times the action "give up retries" looks again at messages that a handler was processing, in case they have
- * failed again. The checks are `LOOK_MS` apart.
+ * The maximum number of passes that the action "give up retries" makes, `LOOK_MS` apart. Each pass after the first
+ * checks the messages that a handler was processing, in case they have failed again.
  */
 const LOOKS = 20
 const LOOK_MS = 100

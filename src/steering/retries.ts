@@ -62,8 +62,8 @@ export async function chooseRetries(scan: Scan, choice: RetryChoice, reading: Re
 }
 
 /**
- * Counts the matching messages that are being retried right now. A listing of retries omits them, although each may
- * fail again.
+ * Counts the matching messages that are being retried right now, among the first `MAX_CLAIMS_READ` claims. A listing of
+ * retries omits them, although each may fail again.
  */
 export async function countRunning(scan: Scan, choice: RetryChoice): Promise<number> {
   const { items } = await scan.open.request((driver) =>

@@ -75,9 +75,9 @@ interface Tally {
 }
 
 /**
- * Retries the open messages of a step as `queue.retry()` does, including those of its child runs. A blocked run is
- * replayed now, and a `run.do` callback that waits for an outage or a `RetryAfter` is called now. Work that changes
- * state during this call is skipped.
+ * Retries the open messages of a step as `queue.retry()` does, including those of its child runs, up to `MAX_RETRIED`.
+ * A blocked run is replayed now, and a `run.do` callback that waits for an outage or a `RetryAfter` is called now. Work
+ * that changes state during this call is skipped.
  */
 export async function retryStep(
   backend: Backend,
@@ -168,8 +168,8 @@ function describeTally(
 }
 
 /**
- * Returns the open steps of a run, or only the step named `only`. Records of an earlier release also contain finished
- * steps, which are filtered out.
+ * Returns the open steps of a run, or only the step named `only`. Steps that the run is stopping are filtered out. So
+ * are finished steps, which the records of an earlier release also contain.
  */
 function stepsAtWork({ steps }: RunRecord, only: string | undefined): Step[] {
   return steps.filter((step) => !isOver(step) && step.stopped === undefined && (only ?? step.name) === step.name)

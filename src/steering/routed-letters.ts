@@ -58,7 +58,8 @@ export function offerRouted(groups: RoutedGroups<Stored>, { open }: Scan, stored
 
 /**
  * Groups the dead letters that `deadLetter({ to })` has moved into the scanned queue, and that are ready, delayed or
- * claimed there. Those that have failed again in that queue are read by `chooseLetters`.
+ * claimed there. A state is skipped if its first messages include no such dead letter. Those that have failed again in
+ * that queue are read by `chooseLetters`.
  */
 export async function groupLiveRouted(groups: RoutedGroups<Stored>, scan: Scan, filter: ErrorFilter): Promise<void> {
   const stats = await scan.stats()
@@ -174,8 +175,9 @@ export async function remakeHome(backend: Backend, home: string, codec: string):
 }
 
 /**
- * Counts the matching dead letters that `deadLetter({ to })` has moved out of the queue `home`. The returned `purge`
- * deletes exactly those, and resolves to how many it deleted.
+ * Counts the matching dead letters that `deadLetter({ to })` has moved out of the queue `home`, excluding the failed
+ * rows of split messages. The returned `purge` deletes the counted dead letters, except those that were claimed by a
+ * handler, and resolves to how many it deleted.
  */
 export async function chooseForPurge(
   home: string,

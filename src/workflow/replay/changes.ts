@@ -25,8 +25,9 @@ export class Changes {
 
   /**
    * Returns the result of `run.changed(name)`. `position` is the history position of the last event that the function
-   * has received. If the history has a step or an undo after that position, code without this call has already run past
-   * this point. The result is then `false`, so that the run stays on the old branch.
+   * has received. A result that is already in the history takes precedence. Otherwise, if the history has a step or an
+   * undo after that position, code without this call has already run past this point. The result is then `false`, so
+   * that the run stays on the old branch.
    */
   answer(name: string, position: number): boolean {
     const recorded = this.history.changes.get(name)

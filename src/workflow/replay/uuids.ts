@@ -82,9 +82,10 @@ export class Uuids {
   }
 
   /**
-   * Records that the step `owner` uses the UUIDs that were generated since the last step call, and checks whether they
-   * got the right seeds. `owner` is empty at the end of the function. A step that `repeats` may have the same name in
-   * every iteration of a loop, so its UUIDs can only be identified by the step before them (`cause`).
+   * Records that the step `owner` uses the UUIDs that were generated since the last call of a step with side effects,
+   * and checks whether they got the right seeds. `owner` is empty at the end of the function. A step that `repeats` may
+   * have the same name in every iteration of a loop, so its UUIDs can only be identified by the step before them
+   * (`cause`).
    */
   assignTo(owner: string, cause = '', repeats = false): void {
     const originOf = (draw: Draw): string => [draw.cause, ...draw.site.map(({ at }) => at)].join()

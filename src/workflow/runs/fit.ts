@@ -1,5 +1,5 @@
 /**
- * Checks whether this worker's workflow function matches a run's stored history. If it does not, `advance.ts` suspends
+ * Checks whether this worker's workflow function matches a run's stored history. If it does not, `advance.ts` blocks
  * the run until matching code is deployed. This file also decides whether a cancelled run may end although the function
  * does not match. The run's undos (compensating steps) then cannot run, because only the function can supply them.
  */

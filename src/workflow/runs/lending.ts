@@ -1,7 +1,7 @@
 /**
  * Prevents a deadlock in which a parent run waits for a child run, while holding the concurrency slot that the child
  * needs. The parent then *steps aside*: it gives up its slot (called its *place* in the code). `handler.ts` calls this
- * file each time it has processed a message for a run.
+ * file each time it has processed a message for an open run that is subject to the workflow's limits.
  *
  * With `whenWaiting: 'keep'`, a run steps aside only if it is waiting for a run that needs its slot, and no unrelated
  * run may take the slot in between. Runs get slots in the order of their *tickets*, which are messages in a second
@@ -25,7 +25,7 @@ import { passedPlaceMessage } from '../turns.ts'
 import { type FoundRun, findHeldRun, holdsBack } from './deadlock.ts'
 import { isUnderWay, leavePlace, queueUp } from './places.ts'
 
-/** The delay before a run that has started children first searches for a deadlock. */
+/** The maximum delay before a run that has started children first searches for a deadlock. */
 const FIRST_CHECK_MS = 1_000
 /** Children are read in small batches, because each record can be as large as a megabyte. */
 const CHILDREN_PER_READ = 10

@@ -99,8 +99,9 @@ export function leavePlace(activation: Activation, stepsAside?: true): void {
 
 /**
  * Handles the offer of a concurrency slot that the run no longer wants, by freeing the slot. For a child run, an
- * ancestor may have lent that slot, even if the child ended before the offer arrived. So the offer is passed up to the
- * parent, which chooses the next holder before the slot is freed.
+ * ancestor may have lent that slot, even if the child ended before the offer arrived. So if the parent can lend its
+ * slot (`parentOf`), the offer is passed up to the parent, which chooses the next holder before the slot is freed. That
+ * is skipped if the child holds a slot, or has given one up only temporarily.
  */
 export async function onUnwantedOffer(
   host: Host,
@@ -136,7 +137,8 @@ export function queueUp(activation: Activation, delayMs: number): void {
 
 /**
  * Wakes the parent, so that it checks whether a child needs its slot. The later children of a large map skip this,
- * because the results of earlier children wake the parent anyway.
+ * because the results of earlier children wake the parent anyway. A child that has begun or has `isWatched` does not
+ * skip it.
  */
 export function wakeParent(activation: Activation): void {
   const { host, record } = activation

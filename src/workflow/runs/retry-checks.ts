@@ -16,7 +16,7 @@ const MAX_SHOWN_NAMES = 10
 
 /**
  * Validates a retry, and rejects with an `InvalidOptionError` if it cannot do what the options ask for. Resolves to
- * `'replaying'` if the run has failed steps, but the retry will not run any of them again.
+ * `'replaying'` if the run has failed steps, but a retry without `step` or `repeat` will not run any of them again.
  */
 export async function checkRetry(
   record: RunRecord,

@@ -1,6 +1,6 @@
 /**
  * Detects a delivery that a pipeline has dropped without acking, failing or releasing it. `cancelSweep` runs this check
- * once for each pipeline that it tests.
+ * once for each pipeline that it tests, unless the test sets the `handle` option.
  *
  * From outside, a dropped delivery looks the same as one that waits in `delay` or `bufferCount`. So a delivery counts
  * as dropped only if neither a long wait nor many more messages get it settled, and the pipeline then completes without

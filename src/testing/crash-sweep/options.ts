@@ -50,8 +50,8 @@ export interface CrashSweep<F, I, O> extends SweptOptions {
    */
   readonly outside?: (helpers: OutsideHelpers, fakes: F) => unknown
   /**
-   * Your own assertions, called after each test case that `crashSweep` generates, in real time. Throw if the result is
-   * wrong. Check `status.state` first, because some cases fail or cancel the run on purpose.
+   * Your own assertions, called in real time after each test case in which `crashSweep` has found no mistake itself.
+   * Throw if the result is wrong. Check `status.state` first, because some cases fail or cancel the run on purpose.
    *
    * Without `check`, `crashSweep` requires that the run does not fail when no fault is injected.
    */

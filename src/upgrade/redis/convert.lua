@@ -106,8 +106,8 @@ end
 
 local latest, renamed = tonumber(call('HGET', head, 'latest') or 0), 0
 
--- Returns a free id for an old message, adding `~old` if necessary. Returns nil if the queue already has the same
--- message.
+-- Returns a free id for an old message, adding `~old` if necessary. Returns nil if the queue already has a message with
+-- the same id, payload, key and headers, and neither message is dead or finished.
 local function free_id(message)
   local id, present = message.id, QueueStore.read(queue, message.id)
   if not present then return id end

@@ -12,8 +12,8 @@ interface ButtonProps {
 }
 
 /**
- * The minimum time for which an action button stays busy. Its label may change, as from "Pause" to "Resume", so a quick
- * second click could undo the first.
+ * The minimum time for which an action button stays busy, if its click handler returns a promise. Its label may change,
+ * as from "Pause" to "Resume", so a quick second click could undo the first.
  */
 const SETTLE_MS = 1000
 
@@ -91,8 +91,8 @@ interface SearchProps {
   label: string
   value?: string | undefined
   /**
-   * The label of a submit button. With it, the field searches on Enter or a click. Without it, the field searches on
-   * every keystroke.
+   * The label of a submit button. With it, the field searches on Enter, on a click, and when the user clears an active
+   * search. Without it, the field searches on every keystroke.
    */
   button?: string
   onSearch: (text: string) => void

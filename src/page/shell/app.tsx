@@ -22,8 +22,8 @@ import { viewAt } from './routes.tsx'
 import { TopBar } from './top-bar.tsx'
 
 export function App() {
-  // Request `GET /about` again after each refused request. `authorize` may deny a single queue, so only a refusal of
-  // `/about` proves that the access key is wrong.
+  // Request `GET /about` again whenever the server refuses to send a view its data. `authorize` may deny a single
+  // queue, so only a refusal of `/about` proves that the access key is wrong.
   const about = useAnswer<About>('about', 'once', refusals.value)
   const current = address.value
   const { section, view } = viewAt(current)

@@ -15,9 +15,15 @@ const AIM_MS = 6000
 
 export const isPaused = signal(false)
 export const isHidden = signal(document.hidden)
-/** Incremented after each write from this tab. All views then reload, even while live updates are paused. */
+/**
+ * Incremented by `readAgain()`: after each write from this tab, and by buttons such as "Try again". All views then
+ * reload, even while live updates are paused.
+ */
 export const changes = signal(0)
-/** Incremented for each 401 or 403 response. The dashboard then rechecks its access key. */
+/**
+ * Incremented when the server answers a view's request for data with 401 or 403. The dashboard then rechecks its access
+ * key.
+ */
 export const refusals = signal(0)
 /** How many of the requests behind the current view are failing because of an outage. */
 export const outages = signal(0)

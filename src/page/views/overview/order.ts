@@ -25,7 +25,7 @@ export function isTroubled(entry: Entry): boolean {
 
 /**
  * Whether a diagnosed problem needs a person's attention. Two kinds are normal and do not: that a run has waited long
- * for a value, which may take days, and that a very busy workflow could only be read in part.
+ * for a value, which may take days, and that a large queue or workflow could only be read in part.
  */
 export function needsAttention({ code, severity }: AnyFinding): boolean {
   return code !== 'waiting' && !(code === 'unchecked' && severity === 'note')

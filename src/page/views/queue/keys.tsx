@@ -84,8 +84,8 @@ export function Keys({ queue, stats, paused, canPause }: KeysProps) {
               title: 'Actions',
               width: 'widest',
               look: 'actions',
-              // Always show both buttons, because Resume also ends the timed pause that a `RetryAfter` has started.
-              // Pressing either twice is harmless.
+              // Show Resume even for a key that is not paused, because it also ends the timed pause that a `RetryAfter`
+              // has started. Pressing Pause or Resume twice is harmless.
               cell: ({ key }) => (
                 <>
                   {canPause && <Action onClick={() => pause(queue, key)}>Pause</Action>}{' '}

@@ -205,19 +205,24 @@ describe('a workflow', () => {
 })
 
 describe('a queue', () => {
-  it('says that a cancelled job may still run', async () => {
+  it.each([
+    ['holds its claim', {}, /its cancel was requested\. A live consumer waits for its handler for up to five minutes/],
+    [
+      'has lost its claim after graceMs',
+      { graceMs: 100 },
+      /was cancelled .* If its handler had already started and ignores its abort signal, the handler may still be running/,
+    ],
+  ])('says that a cancelled job may still run when its handler %s', async (_, options, text) => {
     const { backend, watched } = onSqlite()
     const [queue, end, stop] = [new Queue('orders', { backend }), gate(), new AbortController()]
     await queue.enqueue(1, { id: 'a' })
-    const working = queue.work(() => end.promise, { signal: stop.signal })
+    const working = queue.work(() => end.promise, { ...options, signal: stop.signal })
     onTestFinished(async () => void (await Promise.all([end.open(), stop.abort(), working])))
     const tab = await open(await serve(watched), 'queues/orders/messages/a')
     await tab.sees('has been held by')
     await tab.press('Cancel')
     await tab.confirm('Cancel message')
-    await tab.sees(
-      /was cancelled .* If its handler had already started and ignores its abort signal, the handler may still be running/,
-    )
+    await tab.sees(text)
   })
 
   it('counts its routed letters in the tab too, and says when one is purged', async () => {

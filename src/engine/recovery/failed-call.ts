@@ -98,7 +98,7 @@ export async function runAgain(
 
 /**
  * Whether the function should still be called again for this message. During a shutdown it is not, except for a row of
- * a split message whose release would repeat the message's finished rows.
+ * a split message, or a message that `mapParts` has rejoined. Releasing either could repeat finished rows.
  */
 function isWanted({ held, isHeldBack }: AnyDelivery): boolean {
   return (!held.isStopping || wouldRepeatParts(held)) && !held.abortReason && !isHeldBack

@@ -310,7 +310,12 @@ describe('the process warns at a stop', () => {
   it.each([
     ['many rows', [plain, mergeMap(worker(1), 100)], 12, 'pass { resumable: true } to the operator'],
     ['slow rows', [plain, mergeMap(worker(1_000), 1)], 7_000, 'pass { resumable: true } to the operator'],
-    ['rows with results', [rows, mergeMap(() => wait(1_000), 1, { storeResult: true })], 7_000, 'do not use storeResult'],
+    [
+      'rows with results',
+      [rows, mergeMap(() => wait(1_000), 1, { storeResult: true })],
+      7_000,
+      'do not use storeResult',
+    ],
     [
       'inner rows',
       [flatMapPayload((file) => [file], { resumable }), plain, mergeMap(worker(1), 100)],

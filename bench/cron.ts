@@ -1,6 +1,8 @@
 /**
- * The CPU time of 10,000 cron schedules that are due together on Redis, beside the last release, and that of setting them, also beside
- * the job schedulers of BullMQ. Each contender has its own process and its own server, and all run at the same time.
+ * Measures the CPU time of 10,000 cron schedules that are due together on Redis, compared with the last release. It also measures the
+ * CPU time of setting the schedules, compared with the last release and with BullMQ's job schedulers.
+ *
+ * Each contender has its own process and its own server, and all run at the same time.
  */
 import { ROOT } from '../test/support/releases/live/build-release.ts'
 import type { Verbs } from './support/cron/process.ts'

@@ -1,8 +1,10 @@
 /**
  * The cost of a late step in long runs with results of 20 kB, beside the last release. The runs do not fit into the worker's cache.
  *
- * Words choose the stores and the scenarios, as in `long-runs postgres three-workers`. The default is Redis, without `small-heap`.
- * That scenario stores 2 GB, and only runs today's build, so give it `sqlite`. Each build has its own processes and its own server.
+ * The arguments choose the stores and the scenarios, as in `long-runs postgres three-workers`. By default, all scenarios except
+ * `small-heap` run on Redis. `small-heap` stores 2 GB, so run it on `sqlite`. It measures only the current build.
+ *
+ * Each build has its own processes and its own server.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { WorkflowWorkOptions } from 'millrace/workflow'
